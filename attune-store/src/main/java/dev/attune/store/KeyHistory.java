@@ -9,8 +9,11 @@ import java.util.Arrays;
  * <p>Invariant: entries ascend by (revision, sub); {@code version} is 0 exactly when the newest entry is a delete.
  */
 final class KeyHistory {
-    private static final long[] NO_REVISIONS = new long[0];
-    private static final int[] NO_MARKS = new int[0];
+    static final long NEVER = Long.MAX_VALUE;
+
+    private static final int[] NONE = new int[0];
+    // An older entry: the upper half of its revision, the lower half, its mark.
+    private static final int WIDTH = 3;
 
     private final Bytes key;
     private long createRevision;
@@ -21,8 +24,7 @@ final class KeyHistory {
     // sub << 1, plus 1 for a delete
     private int lastMark;
     // Entries before the last one; most keys have none, so the last one lies in fields.
-    private long[] olderRevisions = NO_REVISIONS;
-    private int[] olderMarks = NO_MARKS;
+    private int[] older = NONE;
     private int olderCount;
 
     KeyHistory(Bytes key) {
@@ -58,7 +60,8 @@ final class KeyHistory {
     }
 
     long revisionAt(int entry) {
-        return entry == olderCount ? lastRevision : olderRevisions[entry];
+        if (entry == olderCount) return lastRevision;
+        return ((long) older[entry * WIDTH] << 32) | Integer.toUnsignedLong(older[entry * WIDTH + 1]);
     }
 
     int subAt(int entry) {
@@ -70,19 +73,17 @@ final class KeyHistory {
     }
 
     private int markAt(int entry) {
-        return entry == olderCount ? lastMark : olderMarks[entry];
+        return entry == olderCount ? lastMark : older[entry * WIDTH + 2];
     }
 
     /** Adds a change that follows every other; a delete has version 0. */
     void append(long revision, int sub, long create, long newVersion, long lease) {
         if (!empty) {
-            if (olderCount == olderRevisions.length) {
-                int capacity = Math.max(2, olderCount * 2);
-                olderRevisions = Arrays.copyOf(olderRevisions, capacity);
-                olderMarks = Arrays.copyOf(olderMarks, capacity);
-            }
-            olderRevisions[olderCount] = lastRevision;
-            olderMarks[olderCount++] = lastMark;
+            int at = olderCount++ * WIDTH;
+            if (at == older.length) older = Arrays.copyOf(older, (olderCount + olderCount / 2) * WIDTH);
+            older[at] = (int) (lastRevision >>> 32);
+            older[at + 1] = (int) lastRevision;
+            older[at + 2] = lastMark;
         }
         empty = false;
         lastRevision = revision;
@@ -100,7 +101,7 @@ final class KeyHistory {
         int high = olderCount - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            if (olderRevisions[middle] <= revision) low = middle + 1;
+            if (revisionAt(middle) <= revision) low = middle + 1;
             else high = middle - 1;
         }
         return high;
@@ -118,18 +119,23 @@ final class KeyHistory {
         return changedThere || deletedAt(before) ? before + 1 : before;
     }
 
+    /** No compaction below this revision finds anything {@link #droppable}. Unless it is {@link #NEVER}, further changes leave it as it is. */
+    long droppableFrom() {
+        if (empty) return NEVER;
+        if (deletedAt(0)) return revisionAt(0);
+        return olderCount == 0 ? NEVER : revisionAt(1);
+    }
+
     void dropOldest(int entries) {
         if (entries == 0) return;
         if (entries > olderCount) {
             empty = true;
             olderCount = 0;
-            olderRevisions = NO_REVISIONS;
-            olderMarks = NO_MARKS;
+            older = NONE;
             return;
         }
         int left = olderCount - entries;
-        olderRevisions = left == 0 ? NO_REVISIONS : Arrays.copyOfRange(olderRevisions, entries, olderCount);
-        olderMarks = left == 0 ? NO_MARKS : Arrays.copyOfRange(olderMarks, entries, olderCount);
+        older = left == 0 ? NONE : Arrays.copyOfRange(older, entries * WIDTH, olderCount * WIDTH);
         olderCount = left;
     }
 }

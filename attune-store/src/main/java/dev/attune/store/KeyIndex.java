@@ -2,15 +2,16 @@ package dev.attune.store;
 
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
-import java.util.ArrayDeque;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NoSuchElementException;
-import java.util.TreeMap;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyIndex {
     private final Map<Bytes, KeyHistory> byKey = new HashMap<>();
-    private final NavigableMap<Bytes, KeyHistory> live = new TreeMap<>();
-    private final NavigableMap<Bytes, KeyHistory> deleted = new TreeMap<>();
-    // Ascending by revision.
-    private final ArrayDeque<Superseded> superseded = new ArrayDeque<>();
+    private final OrderedKeys live = new OrderedKeys();
+    private final OrderedKeys deleted = new OrderedKeys();
+    // Each key once, however often it changes.
+    private final Queue<KeyHistory> superseded =
+            new PriorityQueue<>(Comparator.comparingLong(KeyHistory::droppableFrom));
 
     @Nullable KeyHistory get(Bytes key) {
         return byKey.get(key);
@@ -32,23 +34,16 @@ final class KeyIndex {
 
     /** The histories in {@code range} of keys that live now, by key. */
     Iterable<KeyHistory> live(KeyRange range) {
-        if (!range.isSingleKey()) return part(live, range);
+        if (!range.isSingleKey()) return live.in(range);
         KeyHistory one = byKey.get(range.start());
         return one == null || !one.live() ? Collections.emptyList() : Collections.singletonList(one);
     }
 
     /** All histories in {@code range}, by key, those of deleted keys included. */
     Iterable<KeyHistory> all(KeyRange range) {
-        if (!range.isSingleKey()) return () -> new Merged(part(live, range), part(deleted, range));
+        if (!range.isSingleKey()) return () -> new Merged(live.in(range), deleted.in(range));
         KeyHistory one = byKey.get(range.start());
         return one == null ? Collections.emptyList() : Collections.singletonList(one);
-    }
-
-    private static Collection<KeyHistory> part(NavigableMap<Bytes, KeyHistory> of, KeyRange range) {
-        Bytes start = range.start();
-        if (range.isUnbounded()) return of.tailMap(start, true).values();
-        if (start.compareTo(range.end()) >= 0) return Collections.emptyList();
-        return of.subMap(start, true, range.end(), false).values();
     }
 
     /** Adds a change, newer than all before; a delete has version 0. */
@@ -60,37 +55,37 @@ final class KeyIndex {
             history = new KeyHistory(key);
             byKey.put(key, history);
         }
+        boolean queued = history.droppableFrom() != KeyHistory.NEVER;
         history.append(revision, sub, create, version, lease);
         if (!known || lived != history.live()) {
-            if (known) ordered(lived).remove(history.key());
-            ordered(history.live()).put(history.key(), history);
+            if (known) ordered(lived).remove(history);
+            ordered(history.live()).add(history);
         }
-        if (history.count() > 1 || version == 0) superseded.addLast(new Superseded(revision, history));
+        if (!queued && history.droppableFrom() != KeyHistory.NEVER) superseded.add(history);
     }
 
-    private NavigableMap<Bytes, KeyHistory> ordered(boolean ofLiving) {
+    private OrderedKeys ordered(boolean ofLiving) {
         return ofLiving ? live : deleted;
     }
 
     /** Forgets what nobody may ask for any more; {@code dropped} is told each entry before it goes. */
     void compact(long compacted, Dropped dropped) {
-        ArrayDeque<Superseded> again = new ArrayDeque<>();
-        while (!superseded.isEmpty() && superseded.getFirst().revision() <= compacted) {
-            Superseded next = superseded.removeFirst();
-            prune(next.history(), compacted, dropped);
-            // What changed at the compacted revision itself stays until the next compaction.
-            if (next.revision() == compacted) again.addLast(next);
+        List<KeyHistory> again = new ArrayList<>();
+        while (!superseded.isEmpty() && superseded.element().droppableFrom() <= compacted) {
+            KeyHistory next = superseded.remove();
+            prune(next, compacted, dropped);
+            if (next.droppableFrom() != KeyHistory.NEVER) again.add(next);
         }
-        while (!again.isEmpty()) superseded.addFirst(again.removeLast());
+        superseded.addAll(again);
     }
 
     private void prune(KeyHistory history, long compacted, Dropped dropped) {
         int entries = history.droppable(compacted);
         for (int i = 0; i < entries; i++) dropped.dropped(history.revisionAt(i), history.subAt(i));
         history.dropOldest(entries);
-        if (history.count() == 0 && byKey.get(history.key()) == history) {
+        if (history.count() == 0) {
             byKey.remove(history.key());
-            deleted.remove(history.key());
+            deleted.remove(history);
         }
     }
 
@@ -118,7 +113,7 @@ final class KeyIndex {
         private @Nullable KeyHistory nextLeft;
         private @Nullable KeyHistory nextRight;
 
-        Merged(Collection<KeyHistory> left, Collection<KeyHistory> right) {
+        Merged(Iterable<KeyHistory> left, Iterable<KeyHistory> right) {
             this.left = left.iterator();
             this.right = right.iterator();
             nextLeft = after(this.left);
@@ -147,6 +142,4 @@ final class KeyIndex {
             return other;
         }
     }
-
-    private record Superseded(long revision, KeyHistory history) {}
 }

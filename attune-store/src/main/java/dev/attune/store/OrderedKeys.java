@@ -1,0 +1,109 @@
+package dev.attune.store;
+
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.KeyRange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Histories in the order of their keys, as a tree of short sorted pages: some 7 bytes for a key, where a node of a tree takes
+ * 40. Not changed while somebody iterates.
+ */
+final class OrderedKeys {
+    private static final int PAGE_KEYS_MAX = 64;
+
+    // By the least key that a page may hold. The first is under the empty key, and the only one that may be empty.
+    private final NavigableMap<Bytes, List<KeyHistory>> pages = new TreeMap<>();
+
+    OrderedKeys() {
+        clear();
+    }
+
+    /** Adds one whose key is not here. */
+    void add(KeyHistory history) {
+        Map.Entry<Bytes, List<KeyHistory>> found = pageOf(history.key());
+        List<KeyHistory> page = found.getValue();
+        page.add(below(page, history.key()), history);
+        if (page.size() <= PAGE_KEYS_MAX) return;
+        int half = page.size() / 2;
+        pages.put(found.getKey(), new ArrayList<>(page.subList(0, half)));
+        pages.put(page.get(half).key(), new ArrayList<>(page.subList(half, page.size())));
+    }
+
+    /** Does nothing when it is not here. */
+    void remove(KeyHistory history) {
+        Map.Entry<Bytes, List<KeyHistory>> found = pageOf(history.key());
+        found.getValue().remove(history);
+        if (found.getValue().isEmpty() && !found.getKey().isEmpty()) pages.remove(found.getKey());
+    }
+
+    /** Those of a range that is no single key. */
+    Iterable<KeyHistory> in(KeyRange range) {
+        if (!range.isUnbounded() && range.start().compareTo(range.end()) >= 0) return Collections.emptyList();
+        return () -> new Walk(range);
+    }
+
+    void clear() {
+        pages.clear();
+        pages.put(Bytes.EMPTY, new ArrayList<>());
+    }
+
+    private Map.Entry<Bytes, List<KeyHistory>> pageOf(Bytes key) {
+        return Objects.requireNonNull(pages.floorEntry(key));
+    }
+
+    /** How many keys of the page are less than this one. */
+    private static int below(List<KeyHistory> page, Bytes key) {
+        int low = 0;
+        int high = page.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (page.get(middle).key().compareTo(key) < 0) low = middle + 1;
+            else high = middle;
+        }
+        return low;
+    }
+
+    private final class Walk implements Iterator<KeyHistory> {
+        private final KeyRange range;
+        private final Iterator<List<KeyHistory>> rest;
+        private List<KeyHistory> page;
+        private int at;
+        private int end;
+
+        Walk(KeyRange range) {
+            this.range = range;
+            Bytes first = pageOf(range.start()).getKey();
+            rest = (range.isUnbounded() ? pages.tailMap(first) : pages.subMap(first, range.end()))
+                    .values()
+                    .iterator();
+            turn();
+            at = below(page, range.start());
+        }
+
+        private void turn() {
+            page = rest.next();
+            at = 0;
+            end = rest.hasNext() || range.isUnbounded() ? page.size() : below(page, range.end());
+        }
+
+        @Override
+        public boolean hasNext() {
+            if (at == end && rest.hasNext()) turn();
+            return at < end;
+        }
+
+        @Override
+        public KeyHistory next() {
+            if (!hasNext()) throw new NoSuchElementException();
+            return page.get(at++);
+        }
+    }
+}

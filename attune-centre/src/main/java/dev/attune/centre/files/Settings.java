@@ -12,7 +12,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,10 +25,12 @@ import java.util.concurrent.CompletableFuture;
 public final class Settings {
     private final Reads reads;
     private final Audit audit;
+    private final PublicFiles publicFiles;
 
     public Settings(Reads reads, Audit audit) {
         this.reads = reads;
         this.audit = audit;
+        this.publicFiles = new PublicFiles(reads);
     }
 
     public CompletableFuture<FileSettings> file(Principal caller, String environment, String application, String file) {
@@ -64,16 +65,9 @@ public final class Settings {
     public CompletableFuture<Optional<Coordinate>> publicFile(
             Principal caller, String environment, String file, ReadLevel level) {
         caller.require(Permission.KNOWN);
-        return reads.range(FileSettings.all(environment), level).thenApply(all -> all.stream()
-                .filter(each -> named(each).file().equalsIgnoreCase(file)
-                        && FileSettings.decode(each.value()).shared())
-                .min(Comparator.comparingLong(KeyValue::createRevision))
-                .map(Settings::named)
-                .filter(each -> caller.rights().allows(Verb.READ, each)));
-    }
-
-    private static Coordinate named(KeyValue settings) {
-        return FileSettings.file(settings.key());
+        return publicFiles
+                .named(environment, file, level)
+                .thenApply(found -> found.filter(each -> caller.rights().allows(Verb.READ, each)));
     }
 
     /** Replaces a file's settings; completes with the revision. */

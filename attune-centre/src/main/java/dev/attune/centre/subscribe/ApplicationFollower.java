@@ -50,6 +50,8 @@ final class ApplicationFollower {
     private static final long REST_NANOS_EACH = 50_000;
     private static final long REST_NANOS_MIN = 2_000_000;
     private static final long REST_NANOS_MAX = 250_000_000;
+    // Without members, until the state moves: the next client that polls gets what was made for the last.
+    private static final int VIEWS_KEPT = 16;
 
     private final String environment;
     private final String application;
@@ -163,7 +165,7 @@ final class ApplicationFollower {
             View view = views.get(subscriber.key);
             if (view == null) return;
             view.members.remove(subscriber);
-            if (view.members.isEmpty()) views.remove(view.key);
+            if (view.members.isEmpty() && views.size() > VIEWS_KEPT) views.remove(view.key);
         });
     }
 
@@ -397,6 +399,7 @@ final class ApplicationFollower {
     private void moved(long revision) {
         if (revision <= state.revision()) return;
         state.advance(revision);
+        views.values().removeIf(view -> view.members.isEmpty());
         views.values().forEach(View::stateMoved);
     }
 

@@ -17,16 +17,24 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Subscriptions over the keyspace: the subscribers of one application share one watch, one parsed state and, when they
  * look the same way, one encoded form of each update.
  */
 public final class SharedSubscriptions implements Subscriptions {
+    private static final long LINGER_SECONDS = 5;
+    private static final int LINGERING_MAX = 64;
+
     private final Keyspace keyspace;
     private final Secrets secrets;
     private final Executor workers;
+    private final Executor later;
+    private final Semaphore lingering = new Semaphore(LINGERING_MAX);
     private final ConcurrentHashMap<Application, Shared> followers = new ConcurrentHashMap<>();
 
     /**
@@ -42,6 +50,12 @@ public final class SharedSubscriptions implements Subscriptions {
      * @param secrets opens secret values for those who may read them
      */
     public SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets) {
+        this(keyspace, workers, secrets, CompletableFuture.delayedExecutor(LINGER_SECONDS, TimeUnit.SECONDS, workers));
+    }
+
+    /** @param later ends the following of an application whose last subscriber has gone; never on the calling thread */
+    SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets, Executor later) {
+        this.later = later;
         this.secrets = secrets;
         this.keyspace = keyspace;
         this.workers = workers;
@@ -66,7 +80,7 @@ public final class SharedSubscriptions implements Subscriptions {
         });
         ApplicationFollower follower = shared.follower;
         Subscriber subscriber =
-                new Subscriber(key, spec, wish.resumeAfterRevision(), sink, follower, () -> release(application));
+                new Subscriber(key, spec, wish.resumeAfterRevision(), sink, follower, () -> leave(application));
         follower.join(subscriber);
         return subscriber;
     }
@@ -113,11 +127,15 @@ public final class SharedSubscriptions implements Subscriptions {
         return new ApplicationFollower(name.environment, name.application, keyspace, workers, secrets);
     }
 
-    private void release(Application application) {
+    /** Clients that poll are back at once, and the application would be read and parsed anew for each request. */
+    private void leave(Application application) {
         followers.computeIfPresent(application, (name, shared) -> {
-            if (--shared.holders > 0) return shared;
-            shared.follower.stop();
-            return null;
+            if (shared.holders > 1 || !lingering.tryAcquire()) return shared.released();
+            later.execute(() -> {
+                lingering.release();
+                followers.computeIfPresent(name, (same, held) -> held.released());
+            });
+            return shared;
         });
     }
 
@@ -130,6 +148,13 @@ public final class SharedSubscriptions implements Subscriptions {
 
         Shared(ApplicationFollower follower) {
             this.follower = follower;
+        }
+
+        /** With one holder less; null, and stopped, when that was the last. */
+        @Nullable Shared released() {
+            if (--holders > 0) return this;
+            follower.stop();
+            return null;
         }
     }
 }

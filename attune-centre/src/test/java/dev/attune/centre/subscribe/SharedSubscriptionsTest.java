@@ -12,6 +12,7 @@ import dev.attune.centre.files.Files;
 import dev.attune.centre.files.Settings;
 import dev.attune.centre.keyspace.Reads;
 import dev.attune.centre.keyspace.StoreKeyspace;
+import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
@@ -26,8 +27,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -46,7 +49,9 @@ final class SharedSubscriptionsTest {
             2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new ThreadPoolExecutor.DiscardPolicy());
     private final StoreKeyspace keyspace = new StoreKeyspace();
     private final Files files = new Files(new FileWrites(keyspace, Clock.systemUTC()));
-    private final SharedSubscriptions subscriptions = new SharedSubscriptions(keyspace, workers);
+    private final Queue<Runnable> later = new ConcurrentLinkedQueue<>();
+    private final SharedSubscriptions subscriptions =
+            new SharedSubscriptions(keyspace, workers, Secrets.none(), later::add);
 
     @AfterEach
     void close() {
@@ -322,6 +327,8 @@ final class SharedSubscriptionsTest {
         assertThat(sink.messages().get(0))
                 .isInstanceOfSatisfying(SubscriptionMessage.Ended.class, ended -> assertThat(ended.code())
                         .isEqualTo(ErrorCode.FUTURE_REVISION));
+        await().until(() -> !later.isEmpty());
+        later.remove().run();
         await().until(() -> keyspace.watchCount() == 0);
     }
 
@@ -385,12 +392,32 @@ final class SharedSubscriptionsTest {
     }
 
     @Test
+    void subscribersOneAfterTheOther_shareOneFollowerAndEachGetsTheNewest() {
+        for (int i = 0; i < 20; i++) {
+            String text = "v=" + i / 2 + "\n";
+            publish("default", "a", text);
+            RecordingSink sink = new RecordingSink();
+            Subscriptions.Subscription running = subscribe("default", "", 0, sink);
+            await().until(() -> sink.count() > 0);
+            running.close();
+
+            assertThat(sink.update(0).files().get(0).keys()).isEqualTo(Map.of("v", String.valueOf(i / 2)));
+            assertThat(subscriptions.applicationCount()).isEqualTo(1);
+        }
+        later.remove().run();
+
+        assertThat(later).isEmpty();
+        assertThat(subscriptions.applicationCount()).isZero();
+    }
+
+    @Test
     void lastSubscriberGone_endsTheWatchAndTheNextStartsAgain() {
         RecordingSink first = new RecordingSink();
         Subscriptions.Subscription running = subscribe("default", "", 0, first);
         await().until(() -> first.count() == 1);
 
         running.close();
+        later.remove().run();
         await().until(() -> keyspace.watchCount() == 0);
         publish("default", "a", "v=1\n");
         RecordingSink second = new RecordingSink();

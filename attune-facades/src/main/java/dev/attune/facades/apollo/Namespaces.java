@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /**
  * Apollo's namespaces as files. A namespace has a file of its own application, the public file of that name of another one,
@@ -28,7 +29,7 @@ final class Namespaces {
     static final String CONTENT = "content";
 
     private static final String PROPERTIES = ".properties";
-    private static final String WHOLE_TEXT = "(?i).*\\.(yaml|yml|json|xml|txt)";
+    private static final Pattern WHOLE_TEXT = Pattern.compile("(?i).*\\.(yaml|yml|json|xml|txt)");
 
     private final Files files;
     private final Settings settings;
@@ -45,7 +46,7 @@ final class Namespaces {
         String name = namespace.toLowerCase(Locale.ROOT).endsWith(PROPERTIES)
                 ? namespace.substring(0, namespace.length() - PROPERTIES.length())
                 : namespace;
-        return name.matches(WHOLE_TEXT) ? name : name + PROPERTIES;
+        return WHOLE_TEXT.matcher(name).matches() ? name : name + PROPERTIES;
     }
 
     /** Whether the items of such a file are its keys; of any other the text is one item. */

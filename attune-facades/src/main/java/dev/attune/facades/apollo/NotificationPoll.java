@@ -27,12 +27,14 @@ final class NotificationPoll {
     private final Namespaces namespaces;
     private final Vertx vertx;
     private final Asker asker;
+    private final int asked;
     private final CompletableFuture<Map<String, Long>> answer = new CompletableFuture<>();
     // Both under this object's lock.
     private final Map<String, Long> changed = new TreeMap<>();
     private final List<Subscriptions.Subscription> open = new ArrayList<>();
 
-    private NotificationPoll(Namespaces namespaces, Vertx vertx, Asker asker) {
+    private NotificationPoll(Namespaces namespaces, Vertx vertx, Asker asker, int asked) {
+        this.asked = asked;
         this.namespaces = namespaces;
         this.vertx = vertx;
         this.asker = asker;
@@ -47,7 +49,7 @@ final class NotificationPoll {
      * @param known by namespace the revision that the client was told of last; -1 for none
      */
     static CompletableFuture<Map<String, Long>> start(Dependencies given, Asker asker, Map<String, Long> known) {
-        NotificationPoll poll = new NotificationPoll(given.namespaces(), given.vertx(), asker);
+        NotificationPoll poll = new NotificationPoll(given.namespaces(), given.vertx(), asker, known.size());
         long timer =
                 given.vertx().setTimer(Math.max(1, given.hold().toMillis()), late -> poll.answer.complete(Map.of()));
         // It ends with the rights that it rests on, and with the node; the client asks again, and elsewhere.
@@ -110,18 +112,23 @@ final class NotificationPoll {
     }
 
     private void changed(String namespace, long revision) {
+        boolean first;
+        boolean last;
         synchronized (this) {
-            boolean first = changed.isEmpty();
+            first = changed.isEmpty();
             changed.merge(namespace, revision, Math::max);
-            if (!first) return;
+            last = changed.size() == asked;
         }
-        vertx.setTimer(GATHER_MILLIS, gathered -> {
-            Map<String, Long> all;
-            synchronized (this) {
-                all = Map.copyOf(changed);
-            }
-            answer.complete(all);
-        });
+        if (last) tell();
+        else if (first) vertx.setTimer(GATHER_MILLIS, gathered -> tell());
+    }
+
+    private void tell() {
+        Map<String, Long> all;
+        synchronized (this) {
+            all = Map.copyOf(changed);
+        }
+        answer.complete(all);
     }
 
     private void close() {

@@ -1,0 +1,55 @@
+package dev.attune.centre.files;
+
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.keyspace.Reads;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds a public file by its name alone. That takes the settings of a whole environment, so a fleet that asks at one revision
+ * shares one search. Checks no rights. Safe for all threads.
+ */
+final class PublicFiles {
+    private static final int KEPT_MAX = 1_024;
+
+    private final Reads reads;
+    private final Map<Name, Found> kept = new ConcurrentHashMap<>();
+
+    private record Name(String environment, String file) {}
+
+    private record Found(long revision, Optional<Coordinate> file) {}
+
+    PublicFiles(Reads reads) {
+        this.reads = reads;
+    }
+
+    CompletableFuture<Optional<Coordinate>> named(String environment, String file, ReadLevel level) {
+        Name name = new Name(environment, file);
+        Found known = kept.get(name);
+        if (known != null && level.equals(ReadLevel.atLeast(known.revision())))
+            return CompletableFuture.completedFuture(known.file());
+        return reads.found(Operation.Range.of(FileSettings.all(environment)), level)
+                .thenApply(all -> {
+                    Optional<Coordinate> found = oldest(all.keyValues(), file);
+                    if (kept.size() >= KEPT_MAX) kept.clear();
+                    kept.put(name, new Found(all.revision(), found));
+                    return found;
+                });
+    }
+
+    private static Optional<Coordinate> oldest(List<KeyValue> settings, String file) {
+        return settings.stream()
+                .filter(each -> FileSettings.file(each.key()).file().equalsIgnoreCase(file)
+                        && FileSettings.decode(each.value()).shared())
+                .min(Comparator.comparingLong(KeyValue::createRevision))
+                .map(each -> FileSettings.file(each.key()));
+    }
+}

@@ -26,6 +26,11 @@ public interface Connector {
         /** The member takes subscriptions as written; said before any message, or never. */
         default void takesAsWritten() {}
 
+        /** Whether a message that has just arrived may run code of the program, which could block all the same. */
+        default boolean mayBlock() {
+            return true;
+        }
+
         void message(byte[] bytes, int offset, int length);
 
         /** The connection ended; said at least once unless it was closed from this side. */

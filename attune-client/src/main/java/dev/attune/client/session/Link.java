@@ -45,6 +45,9 @@ final class Link implements Connector.Receiver {
 
         void frame(Link link, ServerFrame frame);
 
+        /** Whether a call waits for its answer. */
+        boolean awaitsAnswers();
+
         void lost(Link link, String reason);
 
         /** A member does not accept the credential. */
@@ -156,6 +159,12 @@ final class Link implements Connector.Receiver {
         }
         queuedBytes.addAndGet(-taken);
         return ByteBuffer.wrap(message.toArray());
+    }
+
+    /** What a program chains to a call runs where the answer is handed out; its listeners have a thread of their own. */
+    @Override
+    public boolean mayBlock() {
+        return owner.awaitsAnswers();
     }
 
     @Override

@@ -461,6 +461,11 @@ public final class Session implements AutoCloseable {
         }
 
         @Override
+        public boolean awaitsAnswers() {
+            return !calls.isEmpty();
+        }
+
+        @Override
         public void lost(Link current, String reason) {
             Link used = link;
             if (used == null || used == current) trouble = reason;

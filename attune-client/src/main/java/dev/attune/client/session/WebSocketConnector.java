@@ -11,15 +11,26 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Connections over the JDK's WebSocket client. */
+/**
+ * Connections over the JDK's WebSocket client. What cannot block is done on the thread that waits for the sockets, which saves
+ * each change the waking of another; all else goes to a worker.
+ */
 public final class WebSocketConnector implements Connector {
     private final HttpClient http;
     private final Supplier<@Nullable String> token;
     private final Duration timeout;
+    // Its threads end by themselves when they have nothing to do.
+    private final Executor workers = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(null, work, "attune-answers", 0, false);
+        thread.setDaemon(true);
+        return thread;
+    });
 
     /**
      * @param token the bearer credential, asked for each connection; null for none
@@ -27,7 +38,8 @@ public final class WebSocketConnector implements Connector {
      * @param tls null for the JDK's default trust
      */
     public WebSocketConnector(Supplier<@Nullable String> token, Duration timeout, @Nullable SSLContext tls) {
-        HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(timeout);
+        HttpClient.Builder builder =
+                HttpClient.newBuilder().connectTimeout(timeout).executor(Runnable::run);
         if (tls != null) builder.sslContext(tls);
         this.http = builder.build();
         this.token = token;
@@ -50,17 +62,20 @@ public final class WebSocketConnector implements Connector {
             // The next attempt asks again: a file that is being replaced is there a moment later.
             return CompletableFuture.failedFuture(e);
         }
-        return builder.buildAsync(endpoint, new Inbound(receiver)).thenApply(socket -> {
-            // The JDK lets no other through than those that were offered.
-            if (socket.getSubprotocol().isEmpty()) {
-                socket.abort();
-                throw new AttuneException(
-                        ErrorCode.FAILED_PRECONDITION,
-                        "subprotocol: none (expected: " + SessionProtocol.SUBPROTOCOL
-                                + "; is this an Attune centre of this version?)");
-            }
-            return new Outbound(socket);
-        });
+        // Looking the host up may block.
+        return CompletableFuture.completedFuture(new Inbound(receiver, workers))
+                .thenComposeAsync(inbound -> builder.buildAsync(endpoint, inbound), workers)
+                .thenApply(socket -> {
+                    // The JDK lets no other through than those that were offered.
+                    if (socket.getSubprotocol().isEmpty()) {
+                        socket.abort();
+                        throw new AttuneException(
+                                ErrorCode.FAILED_PRECONDITION,
+                                "subprotocol: none (expected: " + SessionProtocol.SUBPROTOCOL
+                                        + "; is this an Attune centre of this version?)");
+                    }
+                    return new Outbound(socket);
+                });
     }
 
     private void authorize(WebSocket.Builder builder) {
@@ -91,10 +106,12 @@ public final class WebSocketConnector implements Connector {
     /** Puts a message's pieces together; the JDK hands on whatever one read of the socket brought. */
     private static final class Inbound implements WebSocket.Listener {
         private final Receiver receiver;
-        private byte[] buffer = new byte[64 * 1024];
+        private final Executor workers;
+        private byte[] buffer = new byte[4 * 1024];
         private int size;
 
-        Inbound(Receiver receiver) {
+        Inbound(Receiver receiver, Executor workers) {
+            this.workers = workers;
             this.receiver = receiver;
         }
 
@@ -116,13 +133,24 @@ public final class WebSocketConnector implements Connector {
                 buffer = Arrays.copyOf(buffer, Math.max(size + length, buffer.length * 2));
             data.get(buffer, size, length);
             size += length;
-            if (last) {
-                int complete = size;
-                size = 0;
-                receiver.message(buffer, 0, complete);
-            }
-            socket.request(1);
+            if (!last) socket.request(1);
+            else if (receiver.mayBlock()) workers.execute(() -> handOn(socket));
+            else handOn(socket);
             return null;
+        }
+
+        /** Nothing more arrives until it is asked for, so messages keep their order on whichever thread. */
+        private void handOn(WebSocket socket) {
+            int complete = size;
+            size = 0;
+            boolean taken = false;
+            try {
+                receiver.message(buffer, 0, complete);
+                taken = true;
+            } finally {
+                if (taken) socket.request(1);
+                else receiver.closed("a message could not be handled");
+            }
         }
 
         @Override

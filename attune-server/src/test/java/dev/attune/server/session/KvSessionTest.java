@@ -21,7 +21,9 @@ import dev.attune.model.kv.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +71,21 @@ class KvSessionTest {
             assertThat(read.modRevision()).isEqualTo(revision);
             assertThat(client.kv().blocking().get(b("b"))).isEmpty();
             assertThat(client.clusterId()).isEqualTo("c1");
+        }
+    }
+
+    @Test
+    void whatIsChainedToACall_neverRunsWhereSocketsAreWaitedFor() {
+        try (AttuneClient client = client("publisher")) {
+            Set<String> threads = new HashSet<>();
+            for (int i = 0; i < 200; i++)
+                threads.add(client.kv()
+                        .get(b("a"))
+                        .thenApply(read -> Thread.currentThread().getName())
+                        .join());
+
+            threads.remove(Thread.currentThread().getName());
+            assertThat(threads).containsExactly("attune-answers");
         }
     }
 

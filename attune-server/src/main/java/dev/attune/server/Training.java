@@ -7,12 +7,13 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.concurrent.TimeoutException;
 
 /** Does once what every server does soon after its start, so that the class-data archive holds those classes. */
 final class Training {
     private Training() {}
 
-    static void run(AttuneNode node) throws IOException {
+    static void run(AttuneNode node) throws IOException, InterruptedException, TimeoutException {
         String token = TextFile.secret("token", Files.readAllBytes(node.tokenFile()));
         String api = "http://127.0.0.1:" + node.apiPort();
         call("PUT", api + "/api/v1/kv/train", token, "x");
@@ -20,6 +21,7 @@ final class Training {
         call("GET", api + "/api/v1/cluster", token, "");
         call("GET", api + "/api/v1/kv/absent", token, "");
         call("PUT", api + "/api/v1/envs/train/apps/train/files/application.properties", token, "a=1\n");
+        TrainingSession.run(node.apiPort(), token);
     }
 
     private static void call(String method, String uri, String token, String body) throws IOException {

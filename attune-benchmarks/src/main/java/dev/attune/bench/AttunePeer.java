@@ -8,12 +8,16 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Attune by its SDK over one session. */
 final class AttunePeer implements Peer {
     private final AttuneClient client;
+    // Of the files that were changed; the others are at their first.
+    private final Map<Integer, Long> releases = new ConcurrentHashMap<>();
 
     AttunePeer(List<String> endpoints, String token) {
         client = AttuneClient.builder()
@@ -49,7 +53,9 @@ final class AttunePeer implements Peer {
 
     @Override
     public CompletableFuture<?> changeFile(int number, byte[] text) {
-        return client.files().publish(file(number), Bytes.copyOf(text), "load");
+        return client.files()
+                .publish(file(number), Bytes.copyOf(text), "load", releases.getOrDefault(number, 1L))
+                .thenAccept(made -> releases.put(number, made.release().number()));
     }
 
     private static Coordinate file(int number) {

@@ -177,7 +177,7 @@ public final class TextFile {
         CharsetDecoder decoder = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
-        CoderResult result = decoder.decode(bytes.toBuffer().position(from), out, true);
+        CoderResult result = decoder.decode(ByteBuffer.wrap(bytes.unsafeArray()).position(from), out, true);
         if (!result.isError()) result = decoder.flush(out);
         out.flip();
         return !result.isError();

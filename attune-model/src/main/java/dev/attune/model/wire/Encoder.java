@@ -6,6 +6,9 @@ import java.util.Arrays;
 
 /** Writes values into a growing array: unsigned varints, fixed 64-bit numbers, length-prefixed bytes. One thread. */
 public final class Encoder {
+    // A few small fields mostly follow a long value, and must not double the buffer.
+    private static final int TAIL_BYTES = 32;
+
     private byte[] buffer;
     private int size;
 
@@ -88,6 +91,7 @@ public final class Encoder {
 
     private void ensure(int more) {
         int needed = Math.addExact(size, more);
-        if (needed > buffer.length) buffer = Arrays.copyOf(buffer, Math.max(needed, buffer.length * 2));
+        if (needed > buffer.length)
+            buffer = Arrays.copyOf(buffer, Math.max(needed, Math.max(needed + TAIL_BYTES, buffer.length * 2)));
     }
 }

@@ -96,7 +96,7 @@ public final class AttuneNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AttuneNode.class);
     private static final Duration DRAIN = Duration.ofSeconds(3);
-    private static final long RETRY_MILLIS = 100;
+    private static final long RETRY_MILLIS = 25;
     private static final long EXPIRY_SECONDS = 1;
     private static final int SESSION_CALLS_MAX = 1024;
 

@@ -66,7 +66,8 @@ final class Outbox {
 
     /** On the loop; whoever set {@link #scheduled} owns this until it is cleared. */
     private void write() {
-        Encoder message = new Encoder(4096);
+        Encoder message =
+                new Encoder((int) Math.min(waitingBytes.get() * 9 / 8 + 8, SessionProtocol.BATCH_BYTES_TARGET));
         long taken = 0;
         for (Item item = queue.peek(); item != null; item = queue.peek()) {
             if (taken > 0 && message.size() + item.size() > SessionProtocol.BATCH_BYTES_TARGET) break;

@@ -102,7 +102,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
 
     <!-- Extra JVM flags for forked tests; modules append what their dependencies need. -->
-    <attune.test.jvmFlags>-Xmx1g -Djdk.serialFilter=!*</attune.test.jvmFlags>
+    <attune.test.jvmFlags>-Xmx1g -XX:+UseParallelGC -Djdk.serialFilter=!*</attune.test.jvmFlags>
   </properties>
 
   <dependencyManagement>

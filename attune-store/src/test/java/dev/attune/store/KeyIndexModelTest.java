@@ -30,7 +30,7 @@ final class KeyIndexModelTest {
             if (random.nextInt(500) > 0) append(key(random), new Change(revision, 0, false));
             else deleteAll(new KeyRange(key(random), key(random)), revision);
             if (random.nextInt(100) == 0) {
-                compacted = Math.max(compacted + 1, revision - random.nextInt(2) * random.nextInt(200));
+                compacted = Math.max(compacted + 1, revision - random.nextInt(2) * random.nextLong(200));
                 compact(compacted);
             }
             if (random.nextInt(50) == 0) compare(new KeyRange(key(random), key(random)));

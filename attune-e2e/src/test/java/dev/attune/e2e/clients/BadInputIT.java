@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,8 @@ final class BadInputIT {
 
     private static FacadeCluster centre;
     private final Random random = new Random(SEED);
+
+    private static boolean atRest;
 
     @BeforeAll
     static void start() throws Exception {
@@ -246,7 +249,7 @@ final class BadInputIT {
     void waitWhoseConnectionIsLost_holdsNothing(String facade, String method, String target, String body)
             throws Exception {
         long revision = centre.administrator().kv().blocking().put(Bytes.utf8("quiet"), Bytes.utf8("unchanged"));
-        long before = watchers();
+        long before = watchersAtRest();
         String request = RawHttp.request(method, target.replace("REVISION", Long.toString(revision)), body)
                 .replaceFirst("\r\n", "\r\nLong-Pulling-Timeout: 60000\r\n");
 
@@ -255,7 +258,19 @@ final class BadInputIT {
             waiting.setSoLinger(true, 0);
         }
 
-        await().until(() -> watchers() <= before);
+        await().atMost(15, TimeUnit.SECONDS).until(() -> watchers() <= before);
+    }
+
+    /** Applications that the tests before have read are followed for five seconds more. */
+    private static long watchersAtRest() throws Exception {
+        if (!atRest) {
+            AtomicLong last = new AtomicLong(watchers());
+            await().during(6, TimeUnit.SECONDS)
+                    .atMost(30, TimeUnit.SECONDS)
+                    .until(() -> last.getAndSet(watchers()) == last.get());
+            atRest = true;
+        }
+        return watchers();
     }
 
     private static long watchers() throws Exception {

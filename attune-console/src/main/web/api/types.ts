@@ -49,7 +49,7 @@ export interface KeyChange {
 export interface Difference {
   /** Whether the texts are so long that only their lines were compared. */
   keysLeftOut?: boolean;
-  lines: { kind: "same" | "removed" | "added"; before?: number; after?: number; text: string; skipped?: number }[];
+  lines: { kind: "same" | "removed" | "added"; before?: number; after?: number; text: string }[];
   keys: KeyChange[];
 }
 

@@ -3,7 +3,7 @@ import { t } from "../words/words";
 import { Values } from "./values";
 
 /** Equal lines that are shown around a difference. */
-export const AROUND = 3;
+const AROUND = 3;
 
 type Line = Difference["lines"][number];
 
@@ -47,8 +47,8 @@ function folded(lines: Line[]): (Line | number)[] {
   lines.forEach((line, i) => {
     const last = shown.at(-1);
     if (near[i]) shown.push(line);
-    else if (typeof last === "number") shown[shown.length - 1] = last + (line.skipped ?? 1);
-    else shown.push(line.skipped ?? 1);
+    else if (typeof last === "number") shown[shown.length - 1] = last + 1;
+    else shown.push(1);
   });
   return shown;
 }

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/http";
 import { useLive } from "../../api/live";
 import type { Coordinate, Difference, ListedRelease, Releases as History } from "../../api/types";
-import { AROUND, DifferenceView } from "../../parts/difference";
+import { DifferenceView } from "../../parts/difference";
 import { setQuery } from "../../parts/here";
 import { Mark } from "../../parts/mark";
 import { Return } from "../../parts/return";
@@ -100,7 +100,7 @@ function Compared({
   to: string;
 }) {
   const [keysUpToLines, setKeysUpToLines] = useState<number | undefined>(KEYS_UP_TO_LINES);
-  const found = useLive<Difference>(`${path}/diff`, { cluster, from, to, keysUpToLines, around: AROUND }, 600);
+  const found = useLive<Difference>(`${path}/diff`, { cluster, from, to, keysUpToLines }, 600);
   return (
     <section>
       <h2>

@@ -10,7 +10,6 @@ import dev.attune.model.config.Release;
 import dev.attune.model.diff.LineDiff;
 import dev.attune.model.text.TextFile;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -79,11 +78,18 @@ final class FileJson {
         return json;
     }
 
-    static ObjectNode difference(Difference difference, long keysUpToLines, long around) {
+    static ObjectNode difference(Difference difference, long keysUpToLines) {
         ObjectNode json = Json.object();
         json.put("from", difference.from());
         json.put("to", difference.to());
-        lines(json.putArray("lines"), difference.lines(), around);
+        ArrayNode lineArray = json.putArray("lines");
+        for (LineDiff.Line line : difference.lines()) {
+            ObjectNode each = lineArray.addObject();
+            each.put("kind", line.kind().name().toLowerCase(Locale.ROOT));
+            if (line.before() > 0) each.put("before", line.before());
+            if (line.after() > 0) each.put("after", line.after());
+            each.put("text", line.text());
+        }
         ArrayNode keyArray = json.putArray("keys");
         if (difference.lines().size() > keysUpToLines) return json.put("keysLeftOut", true);
         for (KeyDiff.Entry entry : difference.keys().get()) {
@@ -93,32 +99,6 @@ final class FileJson {
             if (entry.after() != null) each.put("after", entry.after());
         }
         return json;
-    }
-
-    /** Of a stretch of equal lines only {@code around} at each end; one entry counts those between. */
-    private static void lines(ArrayNode json, List<LineDiff.Line> lines, long around) {
-        int kept = (int) Math.max(0, Math.min(around, lines.size()));
-        int from = 0;
-        while (from < lines.size()) {
-            int to = from;
-            while (to < lines.size() && lines.get(to).kind() == LineDiff.Kind.SAME) to++;
-            int skipped = to - from - 2 * kept;
-            if (skipped > 0) {
-                lines.subList(from, from + kept).forEach(each -> line(json, each));
-                json.addObject().put("kind", "same").put("text", "").put("skipped", skipped);
-                from = to - kept;
-            }
-            lines.subList(from, Math.min(to + 1, lines.size())).forEach(each -> line(json, each));
-            from = to + 1;
-        }
-    }
-
-    private static void line(ArrayNode json, LineDiff.Line line) {
-        ObjectNode each = json.addObject();
-        each.put("kind", line.kind().name().toLowerCase(Locale.ROOT));
-        if (line.before() > 0) each.put("before", line.before());
-        if (line.after() > 0) each.put("after", line.after());
-        each.put("text", line.text());
     }
 
     private static ObjectNode coordinate(ObjectNode json, Coordinate file) {

@@ -81,7 +81,6 @@ public final class FileRoutes implements Routes {
                 .query("from", "number of the older release; the parent of 'to' when absent")
                 .query("to", "number of the newer release; the current one when absent")
                 .query("keysUpToLines", "leave the keys out for texts of more lines, which is much faster")
-                .query("around", "give only so many equal lines beside a change, and count the rest as 'skipped'")
                 .needs(Verb.READ)
                 .summary("What differs between two releases, by line and by key."));
         table.add(reading(Route.get("/api/v1/envs", Permission.READ, "listEnvironments", this::environments))
@@ -248,11 +247,7 @@ public final class FileRoutes implements Routes {
                         request.queryLong("to", 0),
                         request.readLevel())
                 .thenApply(found -> Reply.json(
-                                200,
-                                FileJson.difference(
-                                        found,
-                                        request.queryLong("keysUpToLines", Long.MAX_VALUE),
-                                        request.queryLong("around", Long.MAX_VALUE)))
+                                200, FileJson.difference(found, request.queryLong("keysUpToLines", Long.MAX_VALUE)))
                         .revision(found.revision()));
     }
 

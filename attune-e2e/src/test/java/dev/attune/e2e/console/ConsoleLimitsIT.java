@@ -144,8 +144,6 @@ class ConsoleLimitsIT {
         browser.sees("Cluster healthy");
 
         tell("difference of a file of 500 KB, ms", browser.run(DIFFERENCE).asDouble(), 200);
-        browser.sees("97 equal lines");
-        browser.sees("93 equal lines");
         browser.click("Compare the values too");
         browser.holds("document.querySelector('.values')?.innerText.includes('key-100')");
     }

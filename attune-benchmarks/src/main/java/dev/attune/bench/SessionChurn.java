@@ -26,10 +26,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Opens and closes sessions of the SDK, as programs do that start, read their configuration and end, and tells what the
- * node needs at the start and at the end: what it keeps of sessions that are gone shows as memory, open files or time.
+ * node needs after each twentieth: what it keeps of sessions that are gone shows as memory, open files or time.
  *
  * <pre>SessionChurn [SESSIONS] [AT-ONCE] [MINUTES] [RELEASES]</pre>
  *
@@ -64,40 +65,34 @@ public final class SessionChurn implements AutoCloseable {
     /**
      * What one part of the sessions cost.
      *
+     * @param sessions so far, as are the releases
      * @param heapMebibytes of the node, after a collection
      * @param descriptors files and sockets that the node has open when the sessions are closed
      * @param medianMillis from the start of a session until the program has its configuration
      */
     record Part(
+            int sessions,
+            int releases,
             double residentMebibytes,
             double heapMebibytes,
             double diskMebibytes,
             int descriptors,
             double medianMillis,
-            double p99Millis) {}
+            double p99Millis) {
+        static final String HEAD = "sessions  releases  resident MiB  heap MiB  disk MiB  open files  p50 ms  p99 ms";
 
-    /** @param start after a warm-up of a twentieth of all sessions */
-    record Report(int sessions, int releases, double seconds, Part start, Part end) {
-        String text() {
+        String row() {
             return String.format(
                     Locale.ROOT,
-                    "%,d sessions opened and closed, %,d releases, in %.0f s%n%n%-32s %8s %10s%n%s%s%s%s%s%s",
+                    "%8d %9d %13.1f %9.1f %9.1f %11d %7.1f %7.1f",
                     sessions,
                     releases,
-                    seconds,
-                    "",
-                    "start",
-                    "end",
-                    row("memory (MiB resident)", start.residentMebibytes, end.residentMebibytes),
-                    row("heap after a collection (MiB)", start.heapMebibytes, end.heapMebibytes),
-                    row("data directory (MiB)", start.diskMebibytes, end.diskMebibytes),
-                    row("open files and sockets", start.descriptors, end.descriptors),
-                    row("to the configuration, p50 (ms)", start.medianMillis, end.medianMillis),
-                    row("to the configuration, p99 (ms)", start.p99Millis, end.p99Millis));
-        }
-
-        private static String row(String what, double first, double last) {
-            return String.format(Locale.ROOT, "%-32s %8.1f %10.1f%n", what, first, last);
+                    residentMebibytes,
+                    heapMebibytes,
+                    diskMebibytes,
+                    descriptors,
+                    medianMillis,
+                    p99Millis);
         }
     }
 
@@ -148,9 +143,12 @@ public final class SessionChurn implements AutoCloseable {
         Path work = Files.createTempDirectory("attune-churn");
         int minutes = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 0;
         int releases = arguments.length > 3 ? Integer.parseInt(arguments[3]) : 0;
-        try (SessionChurn churn = start(work, atOnce)) {
+        Contender.Attune attune =
+                Contender.Attune.launched("attune", Path.of(Contender.Attune.LAUNCHER), List.of(), work);
+        try (SessionChurn churn = start(attune, work, atOnce)) {
             if (minutes > 0) churn.spread(sessions, minutes, releases);
-            System.out.println(churn.run(sessions).text());
+            System.out.println(Part.HEAD);
+            churn.run(sessions, Math.min(PARTS, sessions), part -> System.out.println(part.row()));
         } finally {
             Cluster.delete(work);
         }
@@ -158,8 +156,8 @@ public final class SessionChurn implements AutoCloseable {
         System.exit(0);
     }
 
-    static SessionChurn start(Path work, int atOnce) throws IOException, InterruptedException {
-        Contender.Attune attune = Contender.Attune.fromClassPath(work);
+    static SessionChurn start(Contender.Attune attune, Path work, int atOnce) throws IOException, InterruptedException {
+
         Cluster cluster = Cluster.start(attune, 1, work);
         try {
             return new SessionChurn(cluster, attune.token(), atOnce);
@@ -170,20 +168,16 @@ public final class SessionChurn implements AutoCloseable {
     }
 
     /** Opens and closes so many; fails with the first session that cannot be opened. */
-    Report run(int sessions) throws Exception {
-        int part = Math.max(1, sessions / PARTS);
-        long begun = System.nanoTime();
-        visits(part);
-        Part start = measured(part);
-        visits(sessions - 3 * part);
-        Part end = measured(part);
-        return new Report(sessions, releases.get(), (System.nanoTime() - begun) / 1e9, start, end);
+    void run(int sessions, int parts, Consumer<Part> report) throws Exception {
+        for (int left = parts; left > 0; left--) report.accept(measured((sessions - next) / left));
     }
 
     private Part measured(int count) throws Exception {
         List<Double> millis = visits(count);
         node.collect();
         return new Part(
+                next,
+                releases.get(),
                 node.residentBytes() / MIB,
                 api.metric("attune_heap_used_bytes") / MIB,
                 cluster.diskBytes() / MIB,

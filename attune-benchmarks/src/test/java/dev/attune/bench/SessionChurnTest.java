@@ -3,6 +3,8 @@ package dev.attune.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,12 +17,13 @@ class SessionChurnTest {
 
     @Test
     void sessions_that_ended_leave_no_sockets_behind(@TempDir Path work) throws Exception {
-        try (SessionChurn churn = SessionChurn.start(work, AT_ONCE)) {
-            SessionChurn.Report report = churn.run(SESSIONS);
+        try (SessionChurn churn = SessionChurn.start(Contender.Attune.fromClassPath(work), work, AT_ONCE)) {
+            List<SessionChurn.Part> parts = new ArrayList<>();
+            churn.run(SESSIONS, 4, parts::add);
 
-            assertThat(report.end().descriptors())
-                    .isLessThanOrEqualTo(report.start().descriptors() + SPREAD);
-            assertThat(report.text()).contains("400 sessions opened and closed").contains("open files and sockets");
+            assertThat(parts.get(3).descriptors())
+                    .isLessThanOrEqualTo(parts.get(0).descriptors() + SPREAD);
+            assertThat(parts).extracting(SessionChurn.Part::sessions).containsExactly(100, 200, 300, 400);
         }
     }
 }

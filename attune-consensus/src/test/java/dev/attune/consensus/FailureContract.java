@@ -103,6 +103,19 @@ public abstract class FailureContract {
     }
 
     @Test
+    void snapshotRightAfterAWrite_holdsThatWrite() throws Exception {
+        ReplicatedLog log = member.log();
+        long before = 0;
+        for (int i = 0; i < 5; i++) {
+            long index = log.propose(new byte[] {2})
+                    .thenCompose(applied -> log.snapshot())
+                    .get(20, TimeUnit.SECONDS);
+            assertThat(index).isGreaterThan(before);
+            before = index;
+        }
+    }
+
+    @Test
     void snapshotThatFails_endsNothingAndTheNextOneTriesAgain() throws Exception {
         ReplicatedLog log = member.log();
         member.machine().failSnapshots(true);

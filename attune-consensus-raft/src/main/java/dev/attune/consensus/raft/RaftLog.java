@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -47,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * reads are confirmed by a quorum, never by a clock (G3).
  */
 public final class RaftLog implements ReplicatedLog {
+    private static final int SNAPSHOT_TRIES = 100;
+    private static final long SNAPSHOT_RETRY_MILLIS = 10;
     /** The peer transport's service that carries Raft. */
     public static final int SERVICE = 1;
 
@@ -275,6 +278,23 @@ public final class RaftLog implements ReplicatedLog {
     public CompletableFuture<Long> snapshot() {
         // The library ends the member when it cannot even make a directory for it.
         if (files.lowOnSpace()) return noSpace();
+        return snapshotUpTo(adapter.applied(), SNAPSHOT_TRIES);
+    }
+
+    /**
+     * The library counts a write as applied a moment after its caller was answered. Until then it takes the last snapshot for a
+     * current one, and reports success without writing another.
+     */
+    private CompletableFuture<Long> snapshotUpTo(long applied, int tries) {
+        Executor soon = CompletableFuture.delayedExecutor(SNAPSHOT_RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        return askForSnapshot()
+                .thenCompose(index -> index >= applied || tries == 1
+                        ? CompletableFuture.completedFuture(index)
+                        : CompletableFuture.completedFuture(tries - 1)
+                                .thenComposeAsync(left -> snapshotUpTo(applied, left), soon));
+    }
+
+    private CompletableFuture<Long> askForSnapshot() {
         CompletableFuture<Long> result = new CompletableFuture<>();
         node.snapshot(status -> {
             if (status.isOk()) result.complete(adapter.snapshotIndex());

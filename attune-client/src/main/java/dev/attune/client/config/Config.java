@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Config implements AutoCloseable {
     private final ConfigFeed feed;
     private final Clock clock;
+    private volatile @Nullable ReadValues values;
 
     Config(ConfigFeed feed, Clock clock) {
         this.feed = feed;
@@ -95,12 +96,12 @@ public final class Config implements AutoCloseable {
 
     /** The value of a key. */
     public Optional<String> get(String key) {
-        return Optional.ofNullable(text(snapshot(), key));
+        return Optional.ofNullable(values().text(key));
     }
 
     /** The value of a key, or {@code otherwise} when there is none. The typed methods below do the same. */
     public String getString(String key, String otherwise) {
-        String value = text(snapshot(), key);
+        String value = values().text(key);
         return value == null ? otherwise : value;
     }
 
@@ -163,8 +164,16 @@ public final class Config implements AutoCloseable {
     }
 
     private <T> T typed(String key, T otherwise, String expected, Function<String, T> parser) {
-        String value = text(snapshot(), key);
-        return value == null ? otherwise : ConfigValues.parse(key, value, expected, parser);
+        return values().parsed(key, otherwise, expected, parser);
+    }
+
+    private ReadValues values() {
+        ConfigSnapshot now = snapshot();
+        ReadValues known = values;
+        if (known != null && known.isOf(now)) return known;
+        ReadValues fresh = new ReadValues(now, feed.reporter());
+        values = fresh;
+        return fresh;
     }
 
     /** The value of a key in a snapshot; null when it has none. Notes that the key is read. */

@@ -1,8 +1,10 @@
 # Three nodes that survive the loss of one. First make two secrets in the same namespace:
 #
-#   kubectl create secret generic attune-token --from-literal=token="attune_$(openssl rand -hex 32 | cut -c1-43)"
+#   kubectl create secret generic attune-token --from-literal=token="attune_$(openssl rand -hex 32 | cut -c1-43)" \
+#     --from-literal=secret-keys="k1 $(openssl rand -base64 32)"
 #   kubectl create secret generic attune-tls --from-file=tls.crt --from-file=tls.key --from-file=ca.crt
 #
+# Keep a copy of secret-keys: it opens the secret values of your backups.
 # The certificate names attune-0, attune-1, attune-2, attune and *.attune-nodes as DNS names; cert-manager can make it.
 apiVersion: v1
 kind: Service
@@ -64,8 +66,14 @@ spec:
       containers:
         - name: attune
           image: attune
-          # Secrets are mounted readable by a group, and a node takes only a token that nobody else can read.
-          command: [sh, -c, "umask 077 && cat /secrets/token/token > /tmp/token && exec attune server"]
+          # Each start makes the volumes readable by a group, and a node takes only secrets that nobody else can read.
+          command:
+            - sh
+            - -ec
+            - >-
+              install -m 600 /secrets/token/token /tmp/;
+              [ ! -e /secrets/token/secret-keys ] || install -m 600 /secrets/token/secret-keys /data/;
+              exec attune server
           ports:
             - {name: api, containerPort: 7420}
             - {name: peers, containerPort: 7421}

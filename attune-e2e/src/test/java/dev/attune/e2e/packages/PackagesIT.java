@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,23 +24,24 @@ final class PackagesIT {
     @CsvSource({
         "archive.sh, unpacked and used",
         "debian.sh, 'installed, used and removed'",
-        "container.sh, built and used",
+        "container.sh kubernetes.sh, rolled through all pods",
         "hosts.sh, followed to its end",
     })
-    void packageOnAnotherMachine_servesAValue(String script, String end) throws Exception {
+    void packageOnAnotherMachine_servesAValue(String scripts, String end) throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "mounts need root");
         File output = directory.resolve("output").toFile();
-        Process machine = new ProcessBuilder(
-                        "unshare",
-                        "--mount",
-                        "--net",
-                        "--pid",
-                        "--fork",
-                        "--kill-child",
-                        "bash",
-                        resource("machine.sh"),
-                        PACKAGES.toRealPath().toString(),
-                        resource(script))
+        List<String> command = new ArrayList<>(List.of(
+                "unshare",
+                "--mount",
+                "--net",
+                "--pid",
+                "--fork",
+                "--kill-child",
+                "bash",
+                resource("machine.sh"),
+                PACKAGES.toRealPath().toString()));
+        for (String each : scripts.split(" ", -1)) command.add(resource(each));
+        Process machine = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output)
                 .redirectInput(new File("../docs/production.md"))
@@ -47,7 +50,7 @@ final class PackagesIT {
 
         assertThat(Files.readString(output.toPath()).strip()).endsWith(end);
         assertThat(machine.exitValue()).isZero();
-        if (script.equals("hosts.sh")) System.out.print(Files.readString(output.toPath()));
+        if (scripts.equals("hosts.sh")) System.out.print(Files.readString(output.toPath()));
     }
 
     private static String resource(String name) throws Exception {

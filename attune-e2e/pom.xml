@@ -128,6 +128,7 @@
                   <excludes>
                     <exclude>**/tuning/*IT.java</exclude><exclude>**/guarded/*IT.java</exclude>
                     <exclude>**/clients/*IT.java</exclude><exclude>**/rollout/*IT.java</exclude>
+                    <exclude>**/differential/*IT.java</exclude>
                   </excludes>
                 </configuration>
               </execution>
@@ -138,6 +139,7 @@
                   <includes>
                     <include>**/tuning/*IT.java</include><include>**/guarded/*IT.java</include>
                     <include>**/clients/*IT.java</include><include>**/rollout/*IT.java</include>
+                    <include>**/differential/*IT.java</include>
                   </includes>
                   <forkCount>2</forkCount>
                 </configuration>

@@ -43,7 +43,9 @@ public final class CliProcess {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:+UseSerialGC", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-Dfile.encoding=UTF-8"));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "dev.attune.cli.AttuneCli"));
+        ClassArchive classes = ClassArchive.ofCommandLine();
+        command.addAll(classes.jvm());
+        command.addAll(List.of("-cp", classes.classPath(), "dev.attune.cli.AttuneCli"));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -44,12 +44,12 @@ public final class ServerProcess {
     public record Place(
             String address, List<String> before, List<String> jvm, String classPath, Map<String, String> environment) {
         /** On loopback, in a small JVM that starts fast. */
-        static final Place LOOPBACK = new Place(
-                "127.0.0.1",
-                List.of(),
-                List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
-                System.getProperty("java.class.path"),
-                Map.of());
+        static Place loopback() {
+            ClassArchive classes = ClassArchive.ofServer();
+            List<String> jvm = new ArrayList<>(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"));
+            jvm.addAll(classes.jvm());
+            return new Place("127.0.0.1", List.of(), jvm, classes.classPath(), Map.of());
+        }
 
         public Place {
             before = List.copyOf(before);
@@ -63,7 +63,7 @@ public final class ServerProcess {
      * @param arguments of the server's command line
      */
     ServerProcess(String id, Path directory, int apiPort, List<String> arguments, Web web) {
-        this(id, directory, apiPort, arguments, web, Place.LOOPBACK);
+        this(id, directory, apiPort, arguments, web, Place.loopback());
     }
 
     /** The same at another place. */

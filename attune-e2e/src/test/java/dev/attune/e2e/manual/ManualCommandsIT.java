@@ -2,6 +2,7 @@ package dev.attune.e2e.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.e2e.cluster.ClassArchive;
 import dev.attune.e2e.cluster.Ports;
 import dev.attune.e2e.guarded.OrdersProcess;
 import java.io.IOException;
@@ -121,6 +122,8 @@ final class ManualCommandsIT {
         variables.put("HOME", folder.toString());
         variables.put("JDK_JAVA_OPTIONS", "-Duser.home=" + folder);
         variables.put("CLASSPATH", System.getProperty("java.class.path"));
+        variables.put("SERVER_CLASSES", ClassArchive.ofServer().classPath());
+        variables.put("SERVER_JVM", String.join(" ", ClassArchive.ofServer().jvm()));
         variables.put("COMMAND_DESK", Integer.toString(desk));
         variables.put("ATTUNE_ENDPOINTS", here("127.0.0.1:7420"));
         return builder.start();

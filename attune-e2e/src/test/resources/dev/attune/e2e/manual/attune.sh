@@ -3,7 +3,7 @@
 # one JVM for the whole page, which answers with the exit code added to 200.
 jvm=(-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1)
 case ${1:-} in
-  server) exec java "${jvm[@]}" dev.attune.server.ServerMain "${@:2}" ;;
+  server) exec java "${jvm[@]}" $SERVER_JVM -cp "$SERVER_CLASSES" dev.attune.server.ServerMain "${@:2}" ;;
   watch | exec) exec java "${jvm[@]}" dev.attune.cli.AttuneCli "$@" ;;
 esac
 said=$(mktemp)

@@ -1,5 +1,6 @@
 package dev.attune.e2e.campaign.site;
 
+import dev.attune.e2e.cluster.ClassArchive;
 import dev.attune.e2e.cluster.Commands;
 import dev.attune.e2e.cluster.ServerCertificate;
 import dev.attune.e2e.cluster.ServerProcess;
@@ -79,7 +80,7 @@ public final class Site {
         Path tokenFile = Files.writeString(directory.resolve("admin-token"), token + "\n");
         Files.setPosixFilePermissions(tokenFile, PosixFilePermissions.fromString("rw-------"));
         WallClocks clocks = movableClocks ? new WallClocks(directory) : null;
-        return new Site(hosts, enclosed, certificate, tokenFile, ClassArchive.write(directory), clocks);
+        return new Site(hosts, enclosed, certificate, tokenFile, ClassArchive.ofServer(), clocks);
     }
 
     /** What clients trust. */

@@ -16,9 +16,11 @@ import { Settings } from "./settings";
 /** A file: its text to be changed, its releases, and who has which. */
 export function FilePage({ at, query }: { at: Coordinate; query: URLSearchParams }) {
   const { environment: env, application: app, cluster, file } = at;
-  const view = useLive<FileView>(api`envs/${env}/apps/${app}/files/${file}`, { cluster });
-  const users = useCounts(env, app, at).value;
   const tab = query.get("tab") ?? "edit";
+  // Only the editor needs the text.
+  const brief = tab === "edit" ? undefined : "true";
+  const view = useLive<FileView>(api`envs/${env}/apps/${app}/files/${file}`, { cluster, brief });
+  const users = useCounts(env, app, at).value;
   const isNew = view.value === undefined && view.problem?.code === "NOT_FOUND";
   const tabs = [
     { id: "edit", name: t.text },

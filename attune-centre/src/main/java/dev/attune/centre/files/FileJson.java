@@ -35,10 +35,14 @@ final class FileJson {
         return json;
     }
 
-    static ObjectNode view(Coordinate file, FileView view, Optional<Map<String, String>> keys) {
+    static ObjectNode brief(Coordinate file, FileView view) {
         ObjectNode json = coordinate(Json.object(), file);
         json.setAll(release(view.release()));
-        json.put("current", view.isCurrent());
+        return json.put("current", view.isCurrent());
+    }
+
+    static ObjectNode view(Coordinate file, FileView view, Optional<Map<String, String>> keys) {
+        ObjectNode json = brief(file, view);
         json.put("text", TextFile.shown(view.release().text()));
         keys.ifPresent(all -> all.forEach(json.putObject("keys")::put));
         return json;

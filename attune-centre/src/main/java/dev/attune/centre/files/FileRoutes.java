@@ -41,6 +41,7 @@ public final class FileRoutes implements Routes {
                 .summary("Release the body as the file's text. If-Match: the release you edited."));
         table.add(reading(FileRequests.onFile(Route.get(FILE, Permission.READ, "getFile", this::get)))
                 .query("release", "number of the release; the current one when absent")
+                .query("brief", "true: the JSON says who released it and when, without text and keys")
                 .needs(Verb.READ)
                 .summary("The text, or everything about it with Accept: application/json."));
         table.add(FileRequests.withReason(Route.put(FILE + "/keys/{key*}", Permission.PUBLISH, "setKey", this::setKey))
@@ -156,7 +157,11 @@ public final class FileRoutes implements Routes {
             Release release = view.release();
             // Always plain text: a stored page must never run in a browser.
             Reply reply = json
-                    ? Reply.json(200, FileJson.view(file, view, files.keys(request.principal(), file, release.text())))
+                    ? Reply.json(
+                            200,
+                            request.queryFlag("brief")
+                                    ? FileJson.brief(file, view)
+                                    : FileJson.view(file, view, files.keys(request.principal(), file, release.text())))
                     : Reply.bytes(200, "text/plain; charset=utf-8", release.text());
             return reply.header("ETag", etag(release))
                     .header("Attune-Release", Long.toString(release.number()))

@@ -45,6 +45,10 @@ public final class SessionChurn implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int PARTS = 20;
     private static final int RELEASES_KEPT = 1_000;
+    // Enough to fill a node's caches of the newest log entries and revisions, which are bounded.
+    private static final int RELEASES_BEFORE = 8_000;
+    // Only every fourth full collection leaves no gaps in the heap.
+    private static final int COLLECTIONS = 4;
     private static final double MIB = 1 << 20;
 
     private final Cluster cluster;
@@ -111,6 +115,7 @@ public final class SessionChurn implements AutoCloseable {
     private void release() throws IOException, InterruptedException {
         String text = "greeting: hello\nrelease: " + releases.incrementAndGet() + "\n";
         api.call("PUT", "/api/v1/envs/churn/apps/jobs/files/app.yaml", text);
+        if (releases.get() % RELEASES_KEPT == 0) api.call("POST", "/api/v1/envs/churn/retention", "");
     }
 
     /** Spreads what is to come over so many minutes. */
@@ -120,11 +125,13 @@ public final class SessionChurn implements AutoCloseable {
         api.call("PUT", "/api/v1/envs/churn/settings", "{\"keepReleases\": 20}");
         restNanos = TimeUnit.MINUTES.toNanos(minutes) / sessions;
         if (count == 0) return;
+        for (int i = 0; i < RELEASES_BEFORE; i++) release();
+        releases.set(0);
         publisher.scheduleAtFixedRate(
                 () -> {
                     try {
                         release();
-                        if (releases.get() % RELEASES_KEPT == 0) api.call("POST", "/api/v1/envs/churn/retention", "");
+
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     } catch (InterruptedException e) {
@@ -174,12 +181,16 @@ public final class SessionChurn implements AutoCloseable {
 
     private Part measured(int count) throws Exception {
         List<Double> millis = visits(count);
-        node.collect();
+        double heap = Double.MAX_VALUE;
+        for (int i = 0; i < COLLECTIONS; i++) {
+            node.collect();
+            heap = Math.min(heap, api.metric("attune_heap_used_bytes"));
+        }
         return new Part(
                 next,
                 releases.get(),
                 node.residentBytes() / MIB,
-                api.metric("attune_heap_used_bytes") / MIB,
+                heap / MIB,
                 cluster.diskBytes() / MIB,
                 node.descriptors(),
                 Summary.percentile(millis, 50),

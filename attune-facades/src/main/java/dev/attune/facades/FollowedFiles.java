@@ -3,15 +3,19 @@ package dev.attune.facades;
 import dev.attune.centre.auth.Principal;
 import dev.attune.centre.subscribe.SharedUpdate;
 import dev.attune.centre.subscribe.SubscriptionMessage;
+import dev.attune.centre.subscribe.SubscriptionSink;
 import dev.attune.centre.subscribe.Subscriptions;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** What a program of another centre gets of an application's files. Callable from any thread; never blocks. */
 public final class FollowedFiles {
@@ -44,33 +48,38 @@ public final class FollowedFiles {
             Principal caller, InstanceSpec instance, Set<String> files, long after, Listener listener) {
         return subscriptions
                 .subscribe(caller, new Subscriptions.Wish(instance, files, true, after))
-                .apply(message -> {
-                    if (message instanceof SharedUpdate shared) listener.gets(shared.update());
-                    else if (message instanceof SubscriptionMessage.Ended ended)
-                        listener.ended(new AttuneException(ended.code(), ended.message()));
-                    return true;
-                });
+                .apply(sink(listener::gets, listener::ended));
     }
 
     /** The present state, as {@link #follow} tells it first. */
     public CompletableFuture<ConfigUpdate> now(Principal caller, InstanceSpec instance, Set<String> files) {
+        var subscription = subscriptions.subscribe(caller, new Subscriptions.Wish(instance, files, true, 0));
         CompletableFuture<ConfigUpdate> state = new CompletableFuture<>();
-        Subscriptions.Subscription reading = follow(caller, instance, files, 0, new Listener() {
-            @Override
-            public void gets(ConfigUpdate update) {
-                state.complete(update);
-            }
-
-            @Override
-            public void ended(AttuneException why) {
-                state.completeExceptionally(why);
-            }
+        afterThisTurn(() -> {
+            Subscriptions.Subscription reading =
+                    subscription.apply(sink(state::complete, state::completeExceptionally));
+            state.whenComplete((done, failure) -> reading.close());
         });
         return state.orTimeout(STATE_SECONDS_MAX, TimeUnit.SECONDS)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         failure instanceof TimeoutException
                                 ? new AttuneException(ErrorCode.UNAVAILABLE, "The files could not be read in time.")
-                                : failure))
-                .whenComplete((done, failure) -> reading.close());
+                                : failure));
+    }
+
+    /** The reads that an event loop finds in one turn start together, and so share one confirmation by a majority. */
+    private static void afterThisTurn(Runnable start) {
+        Context loop = Context.isOnEventLoopThread() ? Vertx.currentContext() : null;
+        if (loop != null) loop.runOnContext(next -> start.run());
+        else start.run();
+    }
+
+    private static SubscriptionSink sink(Consumer<ConfigUpdate> gets, Consumer<AttuneException> ends) {
+        return message -> {
+            if (message instanceof SharedUpdate shared) gets.accept(shared.update());
+            else if (message instanceof SubscriptionMessage.Ended ended)
+                ends.accept(new AttuneException(ended.code(), ended.message()));
+            return true;
+        };
     }
 }

@@ -21,6 +21,7 @@ public record Scope(List<Grant> grants, List<String> groups) {
     static final int GROUPS_MAX = 32;
 
     private static final String FOLDER = "group/";
+    private static final Bytes NONE_STORED = NONE.encode();
 
     public Scope(@Nullable List<Grant> grants, @Nullable List<String> groups) {
         this.grants = grants == null ? List.of() : List.copyOf(grants);
@@ -48,6 +49,6 @@ public record Scope(List<Grant> grants, List<String> groups) {
     }
 
     static Scope decode(Bytes stored) {
-        return Records.read(stored, Scope.class);
+        return stored.equals(NONE_STORED) ? NONE : Records.read(stored, Scope.class);
     }
 }

@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
  */
 public final class Tokens implements Authorizer {
     private static final String PREFIX = "attune_";
-    private static final Pattern FORM = Pattern.compile(PREFIX + "[A-Za-z0-9_-]{43}");
+    private static final int SECRET_CHARACTERS = 43;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,63}");
     private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
 
@@ -72,7 +72,12 @@ public final class Tokens implements Authorizer {
 
     /** Whether the text has a token's form, so that a short or guessable secret is never accepted as one. */
     public static boolean isToken(String text) {
-        return FORM.matcher(text).matches();
+        if (!text.startsWith(PREFIX) || text.length() != PREFIX.length() + SECRET_CHARACTERS) return false;
+        for (int i = PREFIX.length(); i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c > 'z' || !(Character.isLetterOrDigit(c) || c == '_' || c == '-')) return false;
+        }
+        return true;
     }
 
     /** The record of a token that was made elsewhere, for the start of a cluster. */

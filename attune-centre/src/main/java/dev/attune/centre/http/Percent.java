@@ -29,7 +29,8 @@ public final class Percent {
                 char c = raw.charAt(i);
                 if (c <= ' ' || c >= 0x7f || c == ';' || c == '\\') throw bad("path: an unencoded special character");
             }
-            String decoded = new String(bytes(raw, false).unsafeArray(), StandardCharsets.ISO_8859_1);
+            String decoded =
+                    isPlain(raw) ? raw : new String(bytes(raw, false).unsafeArray(), StandardCharsets.ISO_8859_1);
             if (decoded.isEmpty() || decoded.equals(".") || decoded.equals(".."))
                 throw bad("path: an empty or dot segment");
             segments.add(raw);
@@ -52,7 +53,12 @@ public final class Percent {
     }
 
     public static String text(String raw) {
-        return utf8(bytes(raw, false));
+        return isPlain(raw) ? raw : utf8(bytes(raw, false));
+    }
+
+    private static boolean isPlain(String raw) {
+        for (int i = 0; i < raw.length(); i++) if (raw.charAt(i) == '%' || raw.charAt(i) > 0x7f) return false;
+        return true;
     }
 
     static String utf8(Bytes bytes) {

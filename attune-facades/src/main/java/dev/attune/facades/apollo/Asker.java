@@ -6,6 +6,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Who asks: the caller whose rights count, and the instance that gray rules see.
@@ -13,7 +14,7 @@ import java.util.TreeMap;
  * @param instance of the application that asks
  */
 record Asker(Principal caller, InstanceSpec instance) {
-    private static final String ADDRESS = "[0-9A-Fa-f.:]+";
+    private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]+");
 
     /**
      * @param dataCentre empty for none
@@ -23,7 +24,7 @@ record Asker(Principal caller, InstanceSpec instance) {
     static Asker of(Principal caller, String environment, Place place, String dataCentre, String ip, String label) {
         Map<String, String> labels = new TreeMap<>(Map.of("client", "apollo"));
         if (!label.isEmpty()) labels.put("label", label);
-        String id = ip.matches(ADDRESS) && !ip.contains("..") ? "apollo:" + ip : "apollo";
+        String id = ADDRESS.matcher(ip).matches() && !ip.contains("..") ? "apollo:" + ip : "apollo";
         try {
             return new Asker(
                     caller,

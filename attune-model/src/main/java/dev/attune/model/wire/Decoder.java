@@ -106,6 +106,9 @@ public final class Decoder {
     /** UTF-8; malformed UTF-8 is refused. */
     public String text() {
         byte[] value = byteArray();
+        String lenient = new String(value, StandardCharsets.UTF_8);
+        // Only a replacement character can stand for bytes that are not UTF-8.
+        if (lenient.indexOf(0xFFFD) < 0) return lenient;
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()

@@ -1,6 +1,7 @@
 package dev.attune.config.format;
 
 import java.util.Map;
+import java.util.Optional;
 
 /** Names characters that look like others or like nothing, where a line that has one could not be read. */
 final class OddCharacters {
@@ -16,17 +17,26 @@ final class OddCharacters {
 
     private OddCharacters() {}
 
-    /** The failure, with the first of them in its line. */
+    /** The failure, with the first of them in its line, or else in the line before: YAML notices a missing space one line late. */
     static InvalidDocumentException named(InvalidDocumentException failure, String text) {
         if (failure.line() == 0) return failure;
         String[] lines = text.split("\\R", failure.line() + 1);
         if (lines.length < failure.line()) return failure;
-        String line = lines[failure.line() - 1];
+        int before = failure.line() - 1;
+        return first(lines[before])
+                .or(() -> before == 0
+                        ? Optional.empty()
+                        : first(lines[before - 1]).map(found -> "line " + before + ", " + found))
+                .map(failure::and)
+                .orElse(failure);
+    }
+
+    private static Optional<String> first(String line) {
         for (int i = 0; i < line.length(); i++) {
             String name = NAMES.get(line.charAt(i));
             if (name != null)
-                return failure.and("column " + (i + 1) + " is " + name + " (expected: the ordinary character)");
+                return Optional.of("column " + (i + 1) + " is " + name + " (expected: the ordinary character)");
         }
-        return failure;
+        return Optional.empty();
     }
 }

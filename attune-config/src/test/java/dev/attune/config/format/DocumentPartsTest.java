@@ -100,6 +100,7 @@ final class DocumentPartsTest {
             delimiter = '|',
             value = {
                 "a.yaml|a: b:\u00a0c: 1|column 6 is a no-break space",
+                "a.yaml|'a:\u00a01\nb: 2'|line 1, column 3 is a no-break space",
                 "a.yaml|port\uff1a80|column 5 is a full-width colon",
                 "a.json|{\u201ca\u201d: 1}|column 2 is a curly quote",
                 "a.toml|a =\u00a01|column 4 is a no-break space",

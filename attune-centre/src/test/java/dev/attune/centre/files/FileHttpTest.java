@@ -89,6 +89,11 @@ final class FileHttpTest {
         JsonNode view =
                 json(send(authorised(FILE).header("Accept", "application/json").GET()));
         assertThat(view.path("keys").path("a").asText()).isEqualTo("2");
+        JsonNode brief = json(send(authorised(FILE + "?brief=true")
+                .header("Accept", "application/json")
+                .GET()));
+        assertThat(brief.path("release").asInt()).isEqualTo(2);
+        assertThat(brief.fieldNames()).toIterable().doesNotContain("text", "keys");
 
         JsonNode diff = json(send(call("GET", FILE + "/diff?from=1&to=2", "")));
         assertThat(diff.path("keys").toString()).isEqualTo("[{\"key\":\"a\",\"before\":\"1\",\"after\":\"2\"}]");

@@ -1,0 +1,24 @@
+package dev.attune.centre.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class TokenFormTest {
+    private static final String ALL_BUT_ONE = "attune_" + "a".repeat(42);
+
+    @Test
+    void token_hasOnlyTheCharactersOfBase64ForUrls() {
+        StringBuilder taken = new StringBuilder();
+        for (char each = 0; each < Character.MAX_VALUE; each++)
+            if (Tokens.isToken(ALL_BUT_ONE + each)) taken.append(each);
+        assertThat(taken.toString()).hasSize(64).matches("[A-Za-z0-9_-]+");
+    }
+
+    @Test
+    void otherLengthOrBeginning_isNoToken() {
+        assertThat(Tokens.isToken(ALL_BUT_ONE)).isFalse();
+        assertThat(Tokens.isToken(ALL_BUT_ONE + "aa")).isFalse();
+        assertThat(Tokens.isToken("a" + ALL_BUT_ONE)).isFalse();
+    }
+}

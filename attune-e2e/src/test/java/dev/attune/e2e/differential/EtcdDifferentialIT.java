@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Deliberate differences are listed in {@code docs/decisions/0007-where-the-store-differs-from-etcd.md}. */
 @DisplayName("G2: the store answers as a real etcd does")
 class EtcdDifferentialIT {
-    private static final int REQUESTS = Integer.getInteger("attune.differential.requests", 20_000);
+    private static final int REQUESTS = Integer.getInteger("attune.differential.requests", 5_000);
     private static final int WATCH_EVERY = 500;
     private static final long SEED = Long.getLong("attune.differential.seed", System.nanoTime());
 

@@ -123,8 +123,6 @@ final class Webhooks {
 
     private int send(RolloutRecord ended) throws IOException, InterruptedException {
         URI uri = URI.create(ended.plan().webhook());
-        for (InetAddress each : InetAddress.getAllByName(uri.getHost()))
-            if (!allowed.test(each)) throw new IOException("address not allowed");
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
@@ -135,6 +133,9 @@ final class Webhooks {
                 .connectTimeout(TIMEOUT)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .build();
+        // Last: the client looks the name up again, and a node keeps an answer for one second only.
+        for (InetAddress each : InetAddress.getAllByName(uri.getHost()))
+            if (!allowed.test(each)) throw new IOException("address not allowed");
         return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 

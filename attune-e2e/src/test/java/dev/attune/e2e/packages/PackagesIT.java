@@ -29,6 +29,7 @@ final class PackagesIT {
     })
     void packageOnAnotherMachine_servesAValue(String scripts, String end) throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "mounts need root");
+        assumeTrue(!scripts.contains("kubernetes") || Files.isExecutable(Path.of("/usr/bin/yq")), "needs Debian's yq");
         File output = directory.resolve("output").toFile();
         List<String> command = new ArrayList<>(List.of(
                 "unshare",

@@ -1,6 +1,6 @@
 # Runs the manifest's pods from the image that container.sh has built. This script stands in for the kubelet: each pod gets a
 # network and mounts of its own, and the manifest's command, variables, user, secrets and probes.
-yq 'select(.kind == "StatefulSet")' deploy/kubernetes/attune.yaml > /tmp/set.json
+/usr/bin/yq 'select(.kind == "StatefulSet")' deploy/kubernetes/attune.yaml > /tmp/set.json
 set_says() { jq -r "$1" /tmp/set.json; }
 pod_says() { set_says ".spec.template.spec | $1"; }
 container_says() { pod_says ".containers[0] | $1"; }

@@ -5,6 +5,7 @@ import dev.attune.client.config.ConfigClient;
 import dev.attune.client.config.Layers;
 import dev.attune.client.file.FileClient;
 import dev.attune.client.kv.KvClient;
+import dev.attune.client.session.ListenerQueue;
 import dev.attune.client.session.RequestIds;
 import dev.attune.client.session.Session;
 import dev.attune.client.session.SessionOptions;
@@ -44,7 +45,7 @@ public final class AttuneClient implements AutoCloseable {
 
     private final Session session;
     private final Ticker ticker;
-    private final ExecutorService dispatcher;
+    private final ListenerQueue dispatcher = new ListenerQueue();
     private final ExecutorService disk;
     private final KvClient kv;
     private final ConfigClient configs;
@@ -55,7 +56,7 @@ public final class AttuneClient implements AutoCloseable {
         SessionOptions options = SessionOptions.of(builder.endpoints).withClusterId(builder.clusterId);
         WebSocketConnector connector = new WebSocketConnector(builder.token, builder.connectTimeout, builder.tls);
         session = new Session(options, connector, System::nanoTime, random);
-        dispatcher = Executors.newSingleThreadExecutor(daemon("attune-listeners"));
+
         kv = new KvClient(
                 session, new RequestIds(random.nextLong() | 1), dispatcher, random::nextLong, builder.callTimeout);
         disk = Executors.newSingleThreadExecutor(daemon("attune-snapshots"));
@@ -134,7 +135,7 @@ public final class AttuneClient implements AutoCloseable {
     public void close() {
         ticker.close();
         session.close();
-        dispatcher.shutdown();
+        dispatcher.close();
         disk.shutdown();
         try {
             // The newest configuration is what the next start may need.

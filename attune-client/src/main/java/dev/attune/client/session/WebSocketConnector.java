@@ -25,10 +25,12 @@ public final class WebSocketConnector implements Connector {
     private final HttpClient http;
     private final Supplier<@Nullable String> token;
     private final Duration timeout;
+    private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
     // Its threads end by themselves when they have nothing to do.
     private final Executor workers = Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(null, work, "attune-answers", 0, false);
         thread.setDaemon(true);
+        thread.setContextClassLoader(loader);
         return thread;
     });
 
@@ -38,10 +40,7 @@ public final class WebSocketConnector implements Connector {
      * @param tls null for the JDK's default trust
      */
     public WebSocketConnector(Supplier<@Nullable String> token, Duration timeout, @Nullable SSLContext tls) {
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().connectTimeout(timeout).executor(Runnable::run);
-        if (tls != null) builder.sslContext(tls);
-        this.http = builder.build();
+        this.http = SharedHttp.client(timeout, tls);
         this.token = token;
         this.timeout = timeout;
     }

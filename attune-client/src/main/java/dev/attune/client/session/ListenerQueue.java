@@ -1,0 +1,67 @@
+package dev.attune.client.session;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the listeners of one client, one after the other and with the context class loader of the thread that made it. They may
+ * block. Safe for all threads.
+ */
+public final class ListenerQueue implements Executor, AutoCloseable {
+    private final Executor threads;
+    private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    // All below: guarded by this.
+    private final Queue<Runnable> calls = new ArrayDeque<>();
+    private boolean running;
+    private boolean closed;
+
+    /** On threads that the clients of a process share. */
+    public ListenerQueue() {
+        this(SharedThreads.OF_PROCESS);
+    }
+
+    ListenerQueue(Executor threads) {
+        this.threads = threads;
+    }
+
+    @Override
+    public void execute(Runnable call) {
+        synchronized (this) {
+            if (closed) throw new RejectedExecutionException("client is closed");
+            calls.add(call);
+            if (running) return;
+            running = true;
+        }
+        threads.execute(this::callAll);
+    }
+
+    private void callAll() {
+        Thread thread = Thread.currentThread();
+        thread.setContextClassLoader(loader);
+        for (Runnable call = next(); call != null; call = next()) {
+            try {
+                call.run();
+            } catch (Throwable e) {
+                thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+            }
+            // A listener may have set it, and it is not meant for the next.
+            Thread.interrupted();
+        }
+        thread.setContextClassLoader(null);
+    }
+
+    private synchronized @Nullable Runnable next() {
+        Runnable call = calls.poll();
+        running = call != null;
+        return call;
+    }
+
+    /** Refuses further calls; those that wait are made. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+    }
+}

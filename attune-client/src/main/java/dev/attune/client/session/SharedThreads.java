@@ -1,0 +1,75 @@
+package dev.attune.client.session;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Runs tasks on as few threads as keep them moving: waking a thread costs more than most listeners do. While tasks wait behind
+ * one that runs, another thread stands by, and takes over when none was begun for a millisecond. Safe for all threads.
+ */
+final class SharedThreads implements Executor {
+    /** Its threads end by themselves when they have nothing to do. */
+    static final SharedThreads OF_PROCESS = new SharedThreads(Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(null, work, "attune-listeners", 0, false);
+        thread.setDaemon(true);
+        return thread;
+    }));
+
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final Executor threads;
+    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean called = new AtomicBoolean();
+    private final AtomicInteger working = new AtomicInteger();
+    private final AtomicLong begun = new AtomicLong();
+
+    /** @param threads gives each task a thread at once */
+    SharedThreads(Executor threads) {
+        this.threads = threads;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        waiting.add(task);
+        callAnother();
+    }
+
+    private void callAnother() {
+        if (!called.compareAndSet(false, true)) return;
+        try {
+            threads.execute(this::work);
+        } catch (RuntimeException | Error e) {
+            // The system has no thread to spare; the next task asks again.
+            called.set(false);
+            throw e;
+        }
+    }
+
+    private void work() {
+        for (long seen = -1; working.get() > 0 && !waiting.isEmpty() && seen != begun.get(); ) {
+            seen = begun.get();
+            LockSupport.parkNanos(this, PATIENCE_NANOS);
+        }
+        working.incrementAndGet();
+        called.set(false);
+        try {
+            for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
+                begun.incrementAndGet();
+                try {
+                    if (!waiting.isEmpty()) callAnother();
+                } finally {
+                    task.run();
+                }
+            }
+        } finally {
+            working.decrementAndGet();
+        }
+    }
+}

@@ -51,11 +51,13 @@ public final class Files {
     public static final int PAGE_MAX = 100;
 
     private final Reads reads;
+    private final ApplicationListings listings;
     private final FileWrites writes;
     private final Secrets secrets;
 
     public Files(FileWrites writes) {
         this.reads = writes.reads();
+        this.listings = new ApplicationListings(reads);
         this.secrets = writes.secrets();
         this.writes = writes;
     }
@@ -235,16 +237,10 @@ public final class Files {
     public CompletableFuture<FileListing> list(
             Principal caller, String environment, String application, ReadLevel level) {
         caller.require(Permission.KNOWN);
-        KeyRange pointers = FileKeys.pointers(environment, application);
-        return range(Operation.Range.of(pointers), level).thenApply(read -> {
-            List<FileListing.Entry> files = new ArrayList<>();
-            for (KeyValue each : read.keyValues()) {
-                Pointer pointer = Pointer.decode(each);
-                Coordinate file = FileKeys.parse(each.key()).file();
-                if (!pointer.isDeleted() && caller.rights().allows(Verb.READ, file))
-                    files.add(new FileListing.Entry(file, pointer));
-            }
-            return new FileListing(read.revision(), files);
+        return listings.of(environment, application, level).thenApply(all -> {
+            List<FileListing.Entry> files = new ArrayList<>(all.files());
+            files.removeIf(each -> !caller.rights().allows(Verb.READ, each.file()));
+            return new FileListing(all.revision(), files);
         });
     }
 

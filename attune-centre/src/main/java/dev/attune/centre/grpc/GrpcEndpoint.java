@@ -6,11 +6,14 @@ import dev.attune.centre.http.LiveStreams;
 import dev.attune.centre.http.Pace;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcEndpoint implements GuestProtocol {
     private static final String CONTENT_TYPE = "application/grpc";
     private static final long QUESTION_MILLIS_MAX = 30_000;
+    private static final int WRITES_GATHERED_MAX = 256;
 
     private final Vertx vertx;
     private final LiveStreams streams;
@@ -85,7 +89,15 @@ public final class GrpcEndpoint implements GuestProtocol {
             return;
         }
         caller.require(method.permission());
+        gatherWrites(raw.connection());
         new Exchange(raw, method, new GrpcCall(raw, caller, failures)).start();
+    }
+
+    /** Otherwise head, message and trailers of each answer are packets of their own, for each of which the client wakes. */
+    private static void gatherWrites(HttpConnection connection) {
+        ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
+        if (pipeline.get(FlushConsolidationHandler.class) == null)
+            pipeline.addFirst(new FlushConsolidationHandler(WRITES_GATHERED_MAX, true));
     }
 
     /** One call under way; everything here happens on its connection's loop. */

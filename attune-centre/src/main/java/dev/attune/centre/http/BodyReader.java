@@ -6,6 +6,7 @@ import dev.attune.model.ErrorCode;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,13 @@ final class BodyReader {
 
     /** Tells the body, or the answer for a sender who exceeds a bound; one of them, once. */
     void read(HttpServerRequest raw, Route route, Consumer<Bytes> whole, Consumer<Reply> refused) {
+        // Only over HTTP/2 may a body come unannounced.
+        if (raw.version() != HttpVersion.HTTP_2
+                && declaredLength(raw) == 0
+                && raw.getHeader("Transfer-Encoding") == null) {
+            raw.endHandler(end -> whole.accept(Bytes.EMPTY)).resume();
+            return;
+        }
         Buffer body = Buffer.buffer();
         boolean[] over = {false};
         // A sender that trickles would hold memory for ever: the idle time sees bytes.

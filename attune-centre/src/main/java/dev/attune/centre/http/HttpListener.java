@@ -7,16 +7,13 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocketHandshake;
-import io.vertx.core.net.ServerSSLOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -41,7 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
-    private static final long RENEWAL_SECONDS_MAX = 10;
 
     private final Vertx vertx;
     private final RouteTable table;
@@ -51,8 +44,7 @@ public final class HttpListener implements AutoCloseable {
     private volatile Connections connections = new Connections(0, 0);
     private volatile BodyReader bodies;
     private volatile ReplyWriter replies;
-    private @Nullable HttpServer server;
-    private @Nullable ServerSSLOptions tls;
+    private @Nullable SharedPort port;
 
     /** One whose measurements nobody reads. */
     public HttpListener(Vertx vertx, RouteTable table, Authorizer authorizer, LiveStreams streams) {
@@ -72,53 +64,36 @@ public final class HttpListener implements AutoCloseable {
 
     /** Opens the port; completes with its number. */
     public CompletableFuture<Integer> listen(HttpOptions options) {
-        HttpServerOptions told = ListenerOptions.of(options, table);
-        HttpServer opened = vertx.createHttpServer(told);
-        server = opened;
-        tls = options.tls().isPresent() ? told.getSslOptions() : null;
         bodies = new BodyReader(vertx, options.pace().body());
         replies = new ReplyWriter(vertx, streams, options.pace().heartbeat());
-        opened.requestHandler(this::handle);
-        opened.webSocketHandshakeHandler(this::upgrade);
-        Connections bounded = new Connections(options.connectionsMax(), options.unprovenPerAddressMax());
-        connections = bounded;
-        opened.connectionHandler(connection -> {
-            Connections.Peer peer = peer(connection.remoteAddress());
-            boolean fits = bounded.opened(peer);
-            // An upgrade to WebSocket takes the connection's own close handler away; the channel stays the same.
-            ((ConnectionBase) connection).channel().closeFuture().addListener(gone -> bounded.closed(peer));
-            if (!fits) connection.close();
-        });
-        return opened.listen().map(HttpServer::actualPort).toCompletionStage().toCompletableFuture();
+        connections = new Connections(options.connectionsMax(), options.unprovenPerAddressMax());
+        port = new SharedPort(vertx, ListenerOptions.of(options, table), server -> server.requestHandler(this::handle)
+                .webSocketHandshakeHandler(this::upgrade)
+                .connectionHandler(this::count));
+        return port.open();
+    }
+
+    private void count(HttpConnection connection) {
+        Connections bounded = connections;
+        Connections.Peer peer = peer(connection.remoteAddress());
+        boolean fits = bounded.opened(peer);
+        // An upgrade to WebSocket takes the connection's own close handler away; the channel stays the same.
+        ((ConnectionBase) connection).channel().closeFuture().addListener(gone -> bounded.closed(peer));
+        if (!fits) connection.close();
     }
 
     /**
      * Reads the certificate files again, for connections from now on; those that are open stay. Waits until that is done.
      */
     public void renewTls() throws IOException {
-        if (server == null || tls == null) return;
-        try {
-            // Forced, as the names of the files are the same.
-            server.updateSSLOptions(tls.copy(), true)
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .get(RENEWAL_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while certificates were read");
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("the new certificate was not taken: " + e.getMessage(), e);
-        }
+        if (port != null) port.renewTls();
     }
 
     /** Stops accepting, lets running requests end for at most {@code drain}, then closes every connection. */
     public CompletableFuture<Void> shutdown(Duration drain) {
-        HttpServer opened = server;
-        if (opened == null) return CompletableFuture.completedFuture(null);
+        if (port == null) return CompletableFuture.completedFuture(null);
         streams.cutAll();
-        return opened.shutdown(drain.toMillis(), TimeUnit.MILLISECONDS)
-                .toCompletionStage()
-                .toCompletableFuture();
+        return port.shutdown(drain);
     }
 
     @Override

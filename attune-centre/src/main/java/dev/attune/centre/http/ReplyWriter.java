@@ -3,16 +3,30 @@ package dev.attune.centre.http;
 import dev.attune.centre.auth.Principal;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import java.time.Duration;
+import java.util.List;
 
 /** Puts answers on the wire. Called on the request's loop. */
 final class ReplyWriter {
     /** How long a refused sender may go on, unheard, so that the answer reaches it before the connection closes. */
     private static final long LINGER_MILLIS = 1_000;
+
+    private static final List<Header> ALWAYS = List.of(
+            Header.of("X-Content-Type-Options", "nosniff"),
+            Header.of("Cache-Control", "no-store"),
+            Header.of("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'"));
+
+    /** Encoded once. */
+    private record Header(CharSequence name, CharSequence value) {
+        static Header of(String name, String value) {
+            return new Header(HttpHeaders.createOptimized(name), HttpHeaders.createOptimized(value));
+        }
+    }
 
     private final Vertx vertx;
     private final LiveStreams streams;
@@ -55,9 +69,7 @@ final class ReplyWriter {
         HttpServerResponse response = raw.response();
         if (response.ended() || response.closed()) return;
         response.setStatusCode(reply.status());
-        response.putHeader("X-Content-Type-Options", "nosniff");
-        response.putHeader("Cache-Control", "no-store");
-        response.putHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+        for (Header each : ALWAYS) response.putHeader(each.name, each.value);
         reply.headers().forEach(each -> response.putHeader(each.getKey(), each.getValue()));
         var download = reply.download();
         var events = reply.events();

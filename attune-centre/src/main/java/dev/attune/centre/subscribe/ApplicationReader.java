@@ -8,6 +8,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
@@ -68,9 +69,9 @@ final class ApplicationReader {
 
     /** The newest revision that a majority knows. */
     CompletableFuture<Long> newestRevision() {
-        Operation.Range count =
-                Operation.Range.of(FileKeys.pointers(environment, application)).withView(Operation.View.COUNT_ONLY);
-        return reads.found(count, ReadLevel.LINEARIZABLE).thenApply(Reads.Found::revision);
+        KeyRange anyKey =
+                KeyRange.key(FileKeys.pointers(environment, application).start());
+        return reads.found(Operation.Range.of(anyKey), ReadLevel.LINEARIZABLE).thenApply(Reads.Found::revision);
     }
 
     // Releases never change, so any state at or after the pointers' revision gives the same.

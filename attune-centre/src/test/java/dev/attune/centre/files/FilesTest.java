@@ -166,6 +166,19 @@ final class FilesTest {
     }
 
     @Test
+    void listAskedForAgain_showsWhatHasChangedBetween() {
+        files.publish(ADA, FILE, Bytes.utf8("a: 1\n"), WHY).join();
+        FileListing first = files.list(ADA, "prod", "orders", ReadLevel.STALE).join();
+        assertThat(files.list(ADA, "prod", "orders", ReadLevel.STALE).join()).isEqualTo(first);
+
+        files.delete(ADA, FILE, false, WHY).join();
+
+        assertThat(first.files()).hasSize(1);
+        assertThat(files.list(ADA, "prod", "orders", ReadLevel.STALE).join().files())
+                .isEmpty();
+    }
+
+    @Test
     void historyPages_coverEveryReleaseOnceNewestFirst() {
         for (int i = 1; i <= 7; i++)
             files.publish(ADA, FILE, Bytes.utf8("a: " + i + "\n"), WHY).join();

@@ -1,10 +1,17 @@
 package dev.attune.centre.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.centre.auth.Permission;
+import dev.attune.centre.auth.Principal;
 import dev.attune.model.Bytes;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -45,6 +52,38 @@ final class FacadeTest {
             wire.send("GET " + path + " HTTP/1.1\nHost: x\nConnection: close\n" + header + "\n\n");
             return wire.rest();
         }
+    }
+
+    @Test
+    void connectionsOfOnePort_areDealtOutToTheEventLoops() throws Exception {
+        running.table.add(Route.get("/loop", Permission.PUBLIC, "loop", request -> Reply.bytes(
+                        200, "text/plain", Bytes.utf8(Thread.currentThread().getName()))
+                .now()));
+        serve("/toy/");
+
+        Set<String> loops = new HashSet<>();
+        for (int i = 0; i < 4; i++) loops.add(get("/loop", "Accept: */*").replaceFirst("(?s).*\r\n\r\n", ""));
+
+        assertThat(loops).hasSizeGreaterThan(1).allMatch(name -> name.contains("eventloop"));
+    }
+
+    @Test
+    void portOfAnotherListenerOfTheNode_isRefused() throws Exception {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        running.listen(HttpOptions.loopback(port));
+
+        try (HttpListener second = new HttpListener(
+                running.vertx,
+                new RouteTable(),
+                token -> CompletableFuture.completedFuture(Principal.ANONYMOUS),
+                running.streams)) {
+            assertThatThrownBy(second.listen(HttpOptions.loopback(port))::join)
+                    .hasRootCauseMessage("this node listens there for something else");
+        }
+        assertThat(get("/absent", "Accept: */*")).startsWith("HTTP/1.1 404");
     }
 
     @Test

@@ -36,7 +36,8 @@ final class RenewedCertificateTest {
         Files.copy(renewed.files().key(), former.files().key(), StandardCopyOption.REPLACE_EXISTING);
         running.listener.renewTls();
 
-        assertThat(renewed.status(uri)).isEqualTo(204);
+        // Connections go to one event loop after the other.
+        for (int i = 0; i < 8; i++) assertThat(renewed.status(uri)).isEqualTo(204);
         assertThatThrownBy(() -> former.status(uri)).isInstanceOf(SSLException.class);
     }
 }

@@ -6,13 +6,19 @@ import dev.attune.facades.FollowedFiles;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FileContent;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Tells what a client gets of a configuration, now and whenever that changes. Callable from any thread. */
 final class Listening {
     private final FollowedFiles files;
+    // A fleet is given the same content one after the other, and needs its text and its MD5 made once.
+    private volatile @Nullable Made last;
+
+    private record Made(FileContent from, Config config) {}
 
     Listening(FollowedFiles files) {
         this.files = files;
@@ -46,12 +52,19 @@ final class Listening {
         });
     }
 
-    private static Optional<Config> config(ConfigUpdate update) {
-        return update.files().stream().findFirst().map(Config::of);
+    private Optional<Config> config(ConfigUpdate update) {
+        if (update.files().isEmpty()) return Optional.empty();
+        FileContent content = update.files().get(0);
+        Made made = last;
+        if (made == null || !made.from.equals(content)) {
+            made = new Made(content, Config.of(content));
+            last = made;
+        }
+        return Optional.of(made.config);
     }
 
     /** What the client gets at the moment: nothing older than what was acknowledged before. */
     CompletableFuture<Optional<Config>> read(Principal caller, Coordinate file, Client client) {
-        return files.now(caller, client.instance(file), Set.of(file.file())).thenApply(Listening::config);
+        return files.now(caller, client.instance(file), Set.of(file.file())).thenApply(this::config);
     }
 }

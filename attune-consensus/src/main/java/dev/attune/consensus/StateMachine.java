@@ -34,6 +34,11 @@ public interface StateMachine {
     /** Replaces the whole state by what {@link Frozen#writeTo} wrote on some member. */
     void restore(InputStream snapshot) throws IOException;
 
+    /** About how many bytes a snapshot would have; 0 when that is too little to matter. Called between batches. */
+    default long stateBytes() {
+        return 0;
+    }
+
     /** Tells that this member began or ceased to lead; called from an engine thread, must not block. */
     void leadershipChanged(boolean leading, long term);
 

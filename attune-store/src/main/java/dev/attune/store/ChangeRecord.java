@@ -40,6 +40,15 @@ final class ChangeRecord {
     }
 
     static KeyValue decode(Bytes record, long revision, int sub) {
+        return decode(record, revision, sub, true);
+    }
+
+    /** The value is checked, and not copied. */
+    static KeyValue withoutValue(Bytes record, long revision, int sub) {
+        return decode(record, revision, sub, false);
+    }
+
+    private static KeyValue decode(Bytes record, long revision, int sub, boolean withValue) {
         byte[] all = SealedRecord.check(record, revision, sub);
         try {
             Decoder in = new Decoder(all, 0, all.length - SealedRecord.SEAL_BYTES);
@@ -48,7 +57,7 @@ final class ChangeRecord {
             long version = in.varint();
             long lease = in.varint();
             Bytes key = in.bytes();
-            Bytes value = Bytes.wrap(in.rest());
+            Bytes value = withValue ? Bytes.wrap(in.rest()) : Bytes.EMPTY;
             if (kind != PUT && kind != DELETE || (kind == DELETE) != (version == 0))
                 throw SealedRecord.damaged(revision, sub);
             return new KeyValue(key, value, create, revision, version, lease);

@@ -37,7 +37,7 @@ final class RecentRevisions {
         if (count == 0) first = revision;
         if (count == ring.length) grow();
         ring[(head + count++) & (ring.length - 1)] = changes;
-        bytes += size(changes);
+        bytes += changes.bytes();
         while (bytes > bytesMax) removeFirst();
     }
 
@@ -54,7 +54,7 @@ final class RecentRevisions {
 
     private void removeFirst() {
         RevisionChanges oldest = ring[head];
-        if (oldest != null) bytes -= size(oldest);
+        if (oldest != null) bytes -= oldest.bytes();
         ring[head] = null;
         head = (head + 1) & (ring.length - 1);
         count--;
@@ -68,13 +68,17 @@ final class RecentRevisions {
         head = 0;
     }
 
-    private static long size(RevisionChanges revision) {
+    private static long size(List<KeyValue> changes) {
         long size = CHANGE_BYTES;
-        for (KeyValue each : revision.changes())
+        for (KeyValue each : changes)
             size += CHANGE_BYTES + each.key().size() + each.value().size();
         return size;
     }
 
-    /** All changes of one revision, in order. */
-    record RevisionChanges(long revision, List<KeyValue> changes) {}
+    /** All changes of one revision, in order, and the memory that they take. */
+    record RevisionChanges(long revision, List<KeyValue> changes, long bytes) {
+        RevisionChanges(long revision, List<KeyValue> changes) {
+            this(revision, changes, size(changes));
+        }
+    }
 }

@@ -184,7 +184,7 @@ final class Versions {
 
     /** Indexes a change found in the store; the leases must be known by now. */
     void load(long at, int sub, Bytes record) {
-        KeyValue change = ChangeRecord.decode(record, at, sub);
+        KeyValue change = ChangeRecord.withoutValue(record, at, sub);
         if (at > revision) throw new DamagedStateException("record at revision " + at + ": after " + revision);
         hash.add(at, sub, record.unsafeArray(), record.size());
         storedBytes += record.size();

@@ -105,7 +105,7 @@ public final class PaxosLog implements ReplicatedLog {
             thread.setDaemon(true);
             return thread;
         });
-        this.pace = new SnapshotPace(options.snapshotEntries(), options.snapshotBytes());
+        this.pace = new SnapshotPace(options.snapshotEntries(), options.snapshotBytes(), machine::stateBytes);
         this.applies = new ApplyLoop(name + "apply", machine, new Applied());
         this.disk = new DiskLoop(name + "log", storage, this::send, new Written());
         this.loop = new CoreLoop(
@@ -119,7 +119,6 @@ public final class PaxosLog implements ReplicatedLog {
                 this::installSnapshot,
                 witness ? (slot, members) -> loop.submit(new Input.SnapshotSkipped(slot, members)) : null);
         applies.recover(storage, start);
-        measure(start.snapshot());
     }
 
     /**
@@ -348,7 +347,6 @@ public final class PaxosLog implements ReplicatedLog {
                         MemberStorage.configuration(frozen.configuration(), out);
                         state.writeTo(room.sparing(out));
                     });
-                    measure(index);
                     storage.snapshots().prune(SNAPSHOTS_KEPT);
                     // What lies between the last two stays, for followers that lag a little.
                     loop.submit(new Input.SnapshotTaken(index, newest));
@@ -364,12 +362,7 @@ public final class PaxosLog implements ReplicatedLog {
         }
     }
 
-    private void measure(long snapshot) {
-        pace.newest(storage.snapshots().path(snapshot).toFile().length());
-    }
-
     private void installSnapshot(long index) {
-        measure(index);
         applies.restore(storage, index, configuration -> {
             if (configuration != null) loop.submit(new Input.SnapshotInstalled(index, configuration));
         });

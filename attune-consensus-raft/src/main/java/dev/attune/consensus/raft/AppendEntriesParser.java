@@ -3,12 +3,14 @@ package dev.attune.consensus.raft;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the one message that is frequent and long, field by field; unknown fields are skipped, never kept. */
+/** Reads the two messages that are frequent, field by field; unknown fields are skipped, never kept. */
 final class AppendEntriesParser {
     private AppendEntriesParser() {}
 
@@ -33,6 +35,23 @@ final class AppendEntriesParser {
             }
         }
         return request.build();
+    }
+
+    /** Null for one that tells of an error, which is rare. */
+    static @Nullable AppendEntriesResponse answer(CodedInputStream in) throws IOException {
+        AppendEntriesResponse.Builder answer = AppendEntriesResponse.newBuilder();
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            switch (WireFormat.getTagFieldNumber(tag)) {
+                case AppendEntriesResponse.TERM_FIELD_NUMBER -> answer.setTerm(in.readInt64());
+                case AppendEntriesResponse.SUCCESS_FIELD_NUMBER -> answer.setSuccess(in.readBool());
+                case AppendEntriesResponse.LAST_LOG_INDEX_FIELD_NUMBER -> answer.setLastLogIndex(in.readInt64());
+                case AppendEntriesResponse.ERRORRESPONSE_FIELD_NUMBER -> {
+                    return null;
+                }
+                default -> skip(in, tag);
+            }
+        }
+        return answer.build();
     }
 
     private static EntryMeta entry(CodedInputStream in) throws IOException {

@@ -1,7 +1,9 @@
 package dev.attune.consensus.raft;
 
 import com.alipay.sofa.jraft.Node;
-import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import dev.attune.consensus.MemberId;
+import java.util.Collection;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -9,35 +11,52 @@ import java.util.concurrent.TimeUnit;
  * Shortens the election timeout for a moment when the connection to the leader closed: usually its process died. A
  * leader that lives goes on sending heartbeats over a new connection, and then nothing happens; and as before every
  * vote is preceded by a pre-vote, which only succeeds when a majority has lost the leader too (G10).
+ *
+ * <p>All who are left learn of it at the same moment, so they stand in the order of their names: by chance two would often stand
+ * at once, and a split vote costs a whole timeout.
  */
 final class ElectionHint {
-    private static final int HURRIED_SHARE = 12;
-    private static final int HURRIED_MILLIS_MIN = 80;
+    private static final int FIRST_SHARE = 50;
+    private static final int FIRST_MILLIS_MIN = 20;
+    private static final int TURN_SHARE = 12;
+    private static final int TURN_MILLIS_MIN = 80;
 
     private final Node node;
-    private final RaftOptions options;
+    private final NodeOptions options;
     private final ScheduledExecutorService timer;
     private final int usualMillis;
     private final int usualSpreadMillis;
+
     // Guarded by this.
     private boolean hurried;
     private long round;
 
-    ElectionHint(Node node, RaftOptions options, ScheduledExecutorService timer, int usualMillis) {
+    /** @param options those that the node was started with */
+    ElectionHint(Node node, NodeOptions options, ScheduledExecutorService timer) {
         this.node = node;
         this.options = options;
         this.timer = timer;
-        this.usualMillis = usualMillis;
-        this.usualSpreadMillis = options.getMaxElectionDelayMs();
+        this.usualMillis = options.getElectionTimeoutMs();
+        this.usualSpreadMillis = options.getRaftOptions().getMaxElectionDelayMs();
     }
 
-    synchronized void hurry() {
-        int millis = Math.max(HURRIED_MILLIS_MIN, usualMillis / HURRIED_SHARE);
-        if (hurried || millis >= usualMillis) return;
+    /** How many stand before this member. */
+    static int place(MemberId self, MemberId lost, Collection<MemberId> voters) {
+        return (int) voters.stream()
+                .filter(each -> !each.equals(lost) && each.value().compareTo(self.value()) < 0)
+                .count();
+    }
+
+    synchronized void hurry(int place) {
+        int first = Math.max(FIRST_MILLIS_MIN, usualMillis / FIRST_SHARE);
+        int turn = Math.max(TURN_MILLIS_MIN, usualMillis / TURN_SHARE);
+        if (hurried || turn >= usualMillis) return;
         hurried = true;
         long mine = ++round;
-        options.setMaxElectionDelayMs(millis);
-        node.resetElectionTimeoutMs(millis);
+        options.getRaftOptions().setMaxElectionDelayMs(first / 4);
+        node.resetElectionTimeoutMs(first + place * turn);
+        // Its own timer keeps that time. Its vote is free as soon as the first one asks for it.
+        options.setElectionTimeoutMs(first);
         timer.schedule(() -> relax(mine), 2L * usualMillis, TimeUnit.MILLISECONDS);
     }
 
@@ -45,7 +64,7 @@ final class ElectionHint {
     synchronized void relax() {
         if (!hurried) return;
         hurried = false;
-        options.setMaxElectionDelayMs(usualSpreadMillis);
+        options.getRaftOptions().setMaxElectionDelayMs(usualSpreadMillis);
         node.resetElectionTimeoutMs(usualMillis);
     }
 

@@ -1,6 +1,8 @@
 package dev.attune.consensus.raft;
 
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import dev.attune.consensus.MemberId;
 import dev.attune.transport.PeerTransport;
 
 /**
@@ -16,10 +18,9 @@ final class PeerNodeOptions extends NodeOptions {
         this.acknowledged = acknowledged;
     }
 
-    /** Told of each answer to an append that carried entries, after the library has dealt with it; must not block. */
+    /** Told of each append whose entries a member has stored, after the library has dealt with it; must not block. */
     interface Acknowledged {
-        /** @param toldCommitted the highest commit index that the other member could learn from this append */
-        void acknowledged(long toldCommitted);
+        void acknowledged(MemberId by, AppendEntriesRequest append);
     }
 
     PeerTransport transport() {

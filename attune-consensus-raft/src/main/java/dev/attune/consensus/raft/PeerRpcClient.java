@@ -8,14 +8,19 @@ import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
+import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** The library's calls to other members, over our transport. Connections are the transport's own matter. */
@@ -68,42 +73,46 @@ final class PeerRpcClient implements RpcClient {
             throws RemotingException {
         PeerNodeOptions open = settings;
         if (open == null) throw new RemotingException("the client is shut down");
+        MemberId to = Peers.member(endpoint);
+        AtomicBoolean asking = new AtomicBoolean(true);
         open.transport()
                 .call(
-                        Peers.member(endpoint),
+                        to,
                         RaftLog.SERVICE,
                         RaftMessages.encode((Message) request),
                         request instanceof GetFileRequest ? SNAPSHOT_PIECE_PATIENCE : Duration.ofMillis(timeoutMs))
-                .whenComplete((answer, failure) -> deliver(callback, answer, failure, () -> answered(open, request)));
-    }
-
-    private static void answered(PeerNodeOptions open, Object request) {
-        if (request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0)
-            open.acknowledged()
-                    .acknowledged(
-                            Math.min(append.getCommittedIndex(), append.getPrevLogIndex() + append.getEntriesCount()));
-    }
-
-    private static void deliver(
-            InvokeCallback callback, byte @Nullable [] answer, @Nullable Throwable failure, Runnable afterwards) {
-        Runnable delivery = () -> {
-            if (failure != null || answer == null) {
-                callback.complete(null, remoting(failure));
-                return;
-            }
-            Message message;
-            try {
-                message = RaftMessages.decode(answer);
-            } catch (RuntimeException e) {
                 // A malformed answer counts as none.
-                callback.complete(null, remoting(e));
-                return;
-            }
-            callback.complete(message, null);
-            afterwards.run();
-        };
+                .thenApply(RaftMessages::decode)
+                .whenComplete((answer, failure) -> {
+                    Runnable delivery = () -> {
+                        callback.complete(answer, failure == null ? null : remoting(failure));
+                        if (request instanceof AppendEntriesRequest append
+                                && append.getEntriesCount() > 0
+                                && succeeded(answer)) open.acknowledged().acknowledged(to, append);
+                    };
+                    // While it asks, the library holds locks and has not yet noted the call.
+                    if (!asking.get() && isQuick(request, answer)) delivery.run();
+                    else handOver(callback.executor(), delivery);
+                });
+        asking.set(false);
+    }
+
+    /**
+     * Whether the library deals with the answer in memory, so that waking another thread would cost more than the work. A refusal may
+     * change the term, and what a member that lags gets next is read from the disk.
+     */
+    private static boolean isQuick(Object request, @Nullable Message answer) {
+        if (!(request instanceof AppendEntriesRequest append)) return answer instanceof ReadIndexResponse;
+        return succeeded(answer) && append.getPrevLogIndex() + append.getEntriesCount() >= append.getCommittedIndex();
+    }
+
+    private static boolean succeeded(@Nullable Message answer) {
+        return answer instanceof AppendEntriesResponse response && response.getSuccess();
+    }
+
+    private static void handOver(Executor executor, Runnable delivery) {
         try {
-            callback.executor().execute(delivery);
+            executor.execute(delivery);
         } catch (RejectedExecutionException e) {
             // Shutting down: the library has let go of its calls already.
         }

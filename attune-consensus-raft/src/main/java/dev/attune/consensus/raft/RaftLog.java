@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import dev.attune.consensus.LogStatus;
@@ -68,6 +69,7 @@ public final class RaftLog implements ReplicatedLog {
     private final NodeImpl node;
     private final RaftService service;
     private final ReadBarriers barriers;
+    private final Acknowledgements acknowledgements;
     private final CommitNotices notices;
     private final MembershipSteps membershipSteps;
     private final ElectionHint hint;
@@ -94,16 +96,20 @@ public final class RaftLog implements ReplicatedLog {
         this.servers = Executors.newFixedThreadPool(SERVE_THREADS, threads(name + "serve"));
         this.snapshots = Executors.newSingleThreadExecutor(threads(name + "snapshot"));
         this.timer = Executors.newSingleThreadScheduledExecutor(threads(name + "timer"));
-        SnapshotPace pace = new SnapshotPace(options.snapshotEntries(), options.snapshotBytes());
+        SnapshotPace pace = new SnapshotPace(options.snapshotEntries(), options.snapshotBytes(), machine::stateBytes);
         this.adapter = new MachineAdapter(options.group(), machine, snapshots, pace, new Events());
         this.node = new NodeImpl(options.group(), Peers.of(options.self()));
         this.service = new RaftService(options.group(), options.self(), meta::getTerm, files::lowOnSpace, servers);
         this.barriers = new ReadBarriers(node, options.electionTimeout().multipliedBy(2));
-        this.notices = new CommitNotices(() -> proposals.get() == 0, barriers::barrier, timer);
+        this.acknowledgements = new Acknowledgements(
+                this::committed,
+                meta::getTerm,
+                (to, heartbeat) -> transport.send(to, SERVICE, RaftMessages.encode(heartbeat)));
+        this.notices = new CommitNotices(() -> proposals.get() == 0, acknowledgements::tellCommit, timer);
         this.membershipSteps = new MembershipSteps(node, timer);
         PeerNodeOptions settings = NodeSettings.of(
                 options, transport, this::acknowledged, new StorageFactory(storage, meta), adapter, senders);
-        this.hint = new ElectionHint(node, settings.getRaftOptions(), timer, settings.getElectionTimeoutMs());
+        this.hint = new ElectionHint(node, settings, timer);
         NodeManager.getInstance().addAddress(Peers.endpoint(options.self()));
         boolean started = node.init(settings);
         starting = false;
@@ -306,9 +312,10 @@ public final class RaftLog implements ReplicatedLog {
         return result;
     }
 
-    /** A round tells a member only what it has acknowledged, so who was late with that needs another. */
-    private void acknowledged(long toldCommitted) {
-        if (proposals.get() == 0 && toldCommitted < committed()) notices.owed();
+    /** A member is told of a commit only as far as it has acknowledged, so who was late with that is told again. */
+    private void acknowledged(MemberId by, AppendEntriesRequest append) {
+        acknowledgements.stored(by, append);
+        notices.owed();
     }
 
     private boolean hasFollowers() {
@@ -325,7 +332,9 @@ public final class RaftLog implements ReplicatedLog {
     private void disconnected(MemberId member) {
         if (closed.get()) return;
         background(() -> {
-            if (node.getNodeState() == State.STATE_FOLLOWER && leader().equals(Optional.of(member))) hint.hurry();
+            if (node.getNodeState() == State.STATE_FOLLOWER && leader().equals(Optional.of(member)))
+                hint.hurry(ElectionHint.place(
+                        options.self(), member, status().membership().voters()));
         });
     }
 

@@ -73,7 +73,7 @@ final class RaftMessages {
             throw new MalformedException(
                     "message kind: " + (bytes.length < 1 ? "none" : bytes[0]) + " (expected: 0.." + KINDS.size() + ")");
         try {
-            return KINDS.get(bytes[0]).parse(CodedInputStream.newInstance(bytes, 1, bytes.length - 1));
+            return KINDS.get(bytes[0]).parse(bytes);
         } catch (IOException | RuntimeException e) {
             // Also what a generated builder throws when a required field is missing.
             throw new MalformedException("message: malformed", e);
@@ -82,10 +82,16 @@ final class RaftMessages {
 
     /** One kind of message. */
     private record Kind(int number, Message prototype) {
-        Message parse(CodedInputStream in) throws IOException {
-            if (prototype instanceof AppendEntriesRequest) return AppendEntriesParser.parse(in);
-            DynamicMessage message = DynamicMessage.parseFrom(prototype.getDescriptorForType(), in);
+        Message parse(byte[] bytes) throws IOException {
+            if (prototype instanceof AppendEntriesRequest) return AppendEntriesParser.parse(body(bytes));
+            Message usual = prototype instanceof AppendEntriesResponse ? AppendEntriesParser.answer(body(bytes)) : null;
+            if (usual != null) return usual;
+            DynamicMessage message = DynamicMessage.parseFrom(prototype.getDescriptorForType(), body(bytes));
             return prototype.newBuilderForType().mergeFrom(message).build();
+        }
+
+        private static CodedInputStream body(byte[] bytes) {
+            return CodedInputStream.newInstance(bytes, 1, bytes.length - 1);
         }
     }
 }

@@ -85,13 +85,26 @@ final class RaftService implements PeerTransport.Handler {
             return CompletableFuture.failedFuture(
                     new AttuneException(ErrorCode.NO_SPACE, "the disk of member " + self + " is full"));
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        Executor executor = entries ? appenders.computeIfAbsent(from, member -> new SerialExecutor(pool)) : pool;
+
         try {
-            executor.execute(() -> serve(running, request, answer));
+            executorFor(from, request).execute(() -> serve(running, request, answer));
         } catch (RejectedExecutionException e) {
             answer.completeExceptionally(new AttuneException(ErrorCode.UNAVAILABLE, "raft is closed"));
         }
         return answer;
+    }
+
+    /**
+     * Within a term the library only queues entries and answers heartbeats from memory, which is less work than waking a thread for it.
+     * All else may wait for the disk.
+     */
+    private Executor executorFor(MemberId from, Message request) {
+        if (request instanceof ReadIndexRequest) return Runnable::run;
+        if (!(request instanceof AppendEntriesRequest append)) return pool;
+        boolean withinTerm = append.getTerm() == term.getAsLong();
+        if (append.getEntriesCount() == 0) return withinTerm ? Runnable::run : pool;
+        SerialExecutor earlier = appenders.computeIfAbsent(from, member -> new SerialExecutor(pool));
+        return withinTerm && earlier.isIdle() ? Runnable::run : earlier;
     }
 
     private void check(MemberId from, Message request) {

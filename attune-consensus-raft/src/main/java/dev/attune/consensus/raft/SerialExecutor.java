@@ -25,6 +25,13 @@ final class SerialExecutor implements Executor {
         pool.execute(this::runAll);
     }
 
+    /** Whether all that it was given has been run. */
+    boolean isIdle() {
+        synchronized (tasks) {
+            return !running;
+        }
+    }
+
     private void runAll() {
         for (Runnable task = next(); task != null; task = next()) task.run();
     }

@@ -109,6 +109,11 @@ public final class StateHost implements StateMachine, AutoCloseable {
         for (Listener each : listeners) each.leadershipChanged(nowLeading, newTerm);
     }
 
+    @Override
+    public long stateBytes() {
+        return inspect(Store::storedBytes);
+    }
+
     /** This member's newest revision. */
     public long revision() {
         return revision;

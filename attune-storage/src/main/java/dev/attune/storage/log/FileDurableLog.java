@@ -36,6 +36,7 @@ public final class FileDurableLog implements DurableLog {
 
     private final LogState state;
     private final TailCache cache;
+    private final ReadAhead readAhead = new ReadAhead();
 
     private volatile @Nullable Throwable failure;
     private volatile boolean closed;
@@ -284,7 +285,7 @@ public final class FileDurableLog implements DurableLog {
                 segment = state.segmentOf(position);
             }
             try {
-                return segment.readEntry(Segment.offsetOf(position), index);
+                return readAhead.entry(segment, Segment.offsetOf(position), index);
             } catch (IOException e) {
                 // The segment may have been deleted meanwhile, or the entry moved; look again.
                 synchronized (state) {

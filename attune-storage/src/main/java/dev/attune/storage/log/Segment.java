@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** One file of the log. Its records lie one after another and are never written again. */
 final class Segment {
@@ -42,30 +43,31 @@ final class Segment {
 
     /** The entry that was written at {@code offset}; checked before it is handed out. */
     LogRecord readEntry(long offset, long index) throws IOException {
-        int guess = (int) Math.min(FIRST_READ_BYTES, fileBytes - offset);
-        ByteBuffer buffer = read(offset, guess);
+        ByteBuffer buffer = read(offset, FIRST_READ_BYTES);
         if (buffer.limit() >= RecordFormat.HEADER_BYTES) {
             long size = RecordFormat.HEADER_BYTES + (long) buffer.getInt(8);
             if (size > buffer.limit() && size <= fileBytes - offset) buffer = read(offset, (int) size);
         }
-        if (!RecordFormat.intact(buffer, 0, salt, new CRC32C())
-                || buffer.get(12) != RecordFormat.ENTRY
-                || buffer.getLong(RecordFormat.HEADER_BYTES) != index) {
+        LogRecord entry = entryIn(buffer, 0, index);
+        if (entry == null)
             throw new DamagedLogException(path, offset, index, index, "the entry read back is not the one written");
-        }
-        return entryIn(buffer, 0);
+        return entry;
     }
 
-    /** The entry whose intact record begins at {@code start}. */
-    static LogRecord entryIn(ByteBuffer buffer, int start) {
+    /** The entry whose record begins at {@code start}; null unless that is intact, and of this index. */
+    @Nullable LogRecord entryIn(ByteBuffer buffer, int start, long index) {
+        if (!RecordFormat.intact(buffer, start, salt, new CRC32C())
+                || buffer.get(start + 12) != RecordFormat.ENTRY
+                || buffer.getLong(start + RecordFormat.HEADER_BYTES) != index) return null;
         int body = start + RecordFormat.HEADER_BYTES;
         byte[] payload = new byte[buffer.getInt(start + 8) - RecordFormat.ENTRY_HEADER_BYTES];
         buffer.get(body + RecordFormat.ENTRY_HEADER_BYTES, payload);
         return new LogRecord(buffer.getLong(body), buffer.getLong(body + 8), buffer.get(start + 13), payload);
     }
 
-    private ByteBuffer read(long offset, int bytes) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocate(bytes);
+    /** Fewer bytes where the file ends. */
+    ByteBuffer read(long offset, int bytes) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(bytes, fileBytes - offset));
         file.read(buffer, offset);
         return buffer.flip();
     }

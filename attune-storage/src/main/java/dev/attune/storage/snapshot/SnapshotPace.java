@@ -1,8 +1,10 @@
 package dev.attune.storage.snapshot;
 
+import java.util.function.LongSupplier;
+
 /**
- * Says when the next snapshot is due: after some entries or bytes, and not before the log has outgrown the last one. A
- * large state is so not written again and again for a few changes, and the log takes no more room than the state does.
+ * Says when the next snapshot is due: after some entries or bytes, and not before the log has outgrown the state. A large
+ * state is so not written again and again for a few changes, nor one that grows with its history before that is compacted.
  */
 public final class SnapshotPace {
     /** About what a record of the log holds beside its command. */
@@ -13,21 +15,18 @@ public final class SnapshotPace {
 
     private final long entriesMin;
     private final long bytesMin;
-    private volatile long lastBytes;
+    private final LongSupplier stateBytes;
 
-    public SnapshotPace(long entriesMin, long bytesMin) {
+    public SnapshotPace(long entriesMin, long bytesMin, LongSupplier stateBytes) {
+        this.stateBytes = stateBytes;
         this.entriesMin = entriesMin;
         this.bytesMin = bytesMin;
-    }
-
-    /** How large the newest snapshot is: one that was written, fetched or found at the start. */
-    public void newest(long bytes) {
-        lastBytes = bytes;
     }
 
     /** Whether to write one after as many entries with commands of as many bytes. */
     public boolean due(long entries, long bytes) {
         if (entries < entriesMin && bytes < bytesMin) return false;
-        return lastBytes <= SMALL_BYTES || bytes + entries * RECORD_BYTES >= lastBytes;
+        long state = stateBytes.getAsLong();
+        return state <= SMALL_BYTES || bytes + entries * RECORD_BYTES >= state;
     }
 }

@@ -54,6 +54,23 @@ final class FileDurableLogTest {
     }
 
     @Test
+    void entriesWrittenBehindWhatWasReadAhead_areReadAsWritten() throws IOException {
+        try (var log = FileDurableLog.open(directory, new LogOptions(1 << 20, 0, 512, 0, 20_000))) {
+            for (int i = 1; i <= 3; i++) log.append(List.of(new LogRecord(i, 1, 0, new byte[] {1})));
+            log.sync();
+            for (int i = 1; i <= 3; i++)
+                assertThat(log.read(i)).extracting(LogRecord::term).isEqualTo(1L);
+
+            log.truncate(1, 2);
+            for (int i = 3; i <= 4; i++) log.append(List.of(new LogRecord(i, 2, 0, new byte[] {2})));
+            log.sync();
+
+            for (int i = 1; i <= 4; i++)
+                assertThat(log.read(i)).extracting(LogRecord::term).isEqualTo(i < 3 ? 1L : 2L);
+        }
+    }
+
+    @Test
     void prefixTruncated_oldSegmentsAreDeletedAndRegistersStay() throws IOException {
         try (var log = FileDurableLog.open(directory, SMALL)) {
             log.setRegister(3, new byte[] {7});

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class SnapshotPaceTest {
-    private final SnapshotPace pace = new SnapshotPace(1000, 1 << 20);
+    private long stateBytes;
+    private final SnapshotPace pace = new SnapshotPace(1000, 1 << 20, () -> stateBytes);
 
     @Test
     void firstSnapshot_isDueAfterEntriesOrBytes() {
@@ -16,7 +17,7 @@ final class SnapshotPaceTest {
 
     @Test
     void largeState_isWrittenAgainOnlyWhenTheLogHasOutgrownIt() {
-        pace.newest(100 << 20);
+        stateBytes = 100 << 20;
 
         assertThat(pace.due(100_000, 50 << 20)).isFalse();
         assertThat(pace.due(100_000, 100 << 20)).isTrue();
@@ -24,8 +25,18 @@ final class SnapshotPaceTest {
     }
 
     @Test
+    void stateThatGrowsWithTheLog_isWrittenOnceItIsCompacted() {
+        stateBytes = 200 << 20;
+        assertThat(pace.due(100_000, 150 << 20)).isFalse();
+
+        stateBytes = 30 << 20;
+
+        assertThat(pace.due(100_000, 150 << 20)).isTrue();
+    }
+
+    @Test
     void smallState_isWrittenAsOftenAsAsked() {
-        pace.newest(1 << 20);
+        stateBytes = 1 << 20;
 
         assertThat(pace.due(1000, 0)).isTrue();
     }

@@ -1,0 +1,68 @@
+package dev.attune.consensus.raft;
+
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import dev.attune.consensus.MemberId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Followers that hold entries without knowing that they are committed, and the heartbeat that tells each. It is the one that the
+ * library would send later: it names the last entry that the follower has acknowledged, and needs no answer. Safe for all threads.
+ */
+final class Acknowledgements {
+
+    private final LongSupplier committed;
+    private final LongSupplier term;
+    private final BiConsumer<MemberId, AppendEntriesRequest> send;
+    // Guarded by this. Each with the commit that its follower knows of.
+    private final Map<MemberId, AppendEntriesRequest> heartbeats = new HashMap<>();
+
+    /** @param send must not block */
+    Acknowledgements(LongSupplier committed, LongSupplier term, BiConsumer<MemberId, AppendEntriesRequest> send) {
+        this.committed = committed;
+        this.term = term;
+        this.send = send;
+    }
+
+    /** The follower has stored the entries of this request, at least one. */
+    synchronized void stored(MemberId follower, AppendEntriesRequest append) {
+        long last = append.getPrevLogIndex() + append.getEntriesCount();
+        AppendEntriesRequest known = heartbeats.get(follower);
+        if (known != null && known.getTerm() >= append.getTerm() && known.getPrevLogIndex() >= last) return;
+        heartbeats.put(
+                follower,
+                AppendEntriesRequest.newBuilder()
+                        .setGroupId(append.getGroupId())
+                        .setServerId(append.getServerId())
+                        .setPeerId(append.getPeerId())
+                        .setTerm(append.getTerm())
+                        .setPrevLogIndex(last)
+                        .setPrevLogTerm(
+                                append.getEntries(append.getEntriesCount() - 1).getTerm())
+                        .setCommittedIndex(append.getCommittedIndex())
+                        .build());
+    }
+
+    /** Tells those for whom there is news. */
+    void tellCommit() {
+        // In this order: what is committed in a later term may be other entries than those which the followers hold.
+        long index = committed.getAsLong();
+        tell(index, term.getAsLong());
+    }
+
+    private synchronized void tell(long index, long termAfterwards) {
+        heartbeats
+                .values()
+                .removeIf(
+                        each -> each.getTerm() != termAfterwards || each.getCommittedIndex() >= each.getPrevLogIndex());
+        heartbeats.replaceAll((follower, known) -> {
+            if (index <= known.getCommittedIndex()) return known;
+            AppendEntriesRequest news =
+                    known.toBuilder().setCommittedIndex(index).build();
+            send.accept(follower, news);
+            return news;
+        });
+    }
+}

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Security;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -68,7 +67,7 @@ public final class ServerMain implements Callable<Integer> {
 
     /** Exits 0 after a stop that was asked for, 2 for settings that are refused, 3 after a fatal error. */
     public static void main(String[] arguments) {
-        forgetAddressesSoon();
+        ProcessDefaults.apply();
         CommandLine line = new CommandLine(new ServerMain());
         // A training run is no node of anybody's cluster, whatever the environment says.
         if (!List.of(arguments).contains("--train"))
@@ -78,12 +77,6 @@ public final class ServerMain implements Callable<Integer> {
         // Threads of libraries may still run; what had to be closed is closed.
         if (code != 0) Runtime.getRuntime().halt(code);
         System.exit(0);
-    }
-
-    /** A member may come back at another address, as every pod does, and Java would try the old one for half a minute. */
-    private static void forgetAddressesSoon() {
-        Security.setProperty("networkaddress.cache.ttl", "1");
-        Security.setProperty("networkaddress.cache.negative.ttl", "1");
     }
 
     @Override

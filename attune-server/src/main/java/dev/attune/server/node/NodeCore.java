@@ -91,7 +91,7 @@ public final class NodeCore implements AutoCloseable {
             public void applied(long revision, boolean leasesChanged) {
                 if (leasesChanged) clock.leasesChanged();
                 waiters.reached(revision);
-                watches.signal();
+                watches.applied();
             }
 
             @Override
@@ -118,7 +118,7 @@ public final class NodeCore implements AutoCloseable {
                 waiters,
                 threads,
                 new ReplicatedKeyspace.WriteRules(quarantine, new FullDiskRule(parts.room())));
-        leases = new NodeLeases(host, log, peers, clock);
+        leases = new NodeLeases(host, log, peers, clock, threads.readers());
         Answers answers = new Answers(leases, parts.addresses());
         cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, quarantine, parts.networkId());
         peers.serve(answers);

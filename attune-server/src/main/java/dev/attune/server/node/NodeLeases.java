@@ -12,6 +12,7 @@ import dev.attune.store.ResultCodec;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -30,12 +31,12 @@ final class NodeLeases implements Leases {
     private final LeaseClock clock;
     private final SharedBarrier barrier;
 
-    NodeLeases(StateHost host, ReplicatedLog log, PeerCalls peers, LeaseClock clock) {
+    NodeLeases(StateHost host, ReplicatedLog log, PeerCalls peers, LeaseClock clock, Executor readers) {
         this.host = host;
         this.log = log;
         this.peers = peers;
         this.clock = clock;
-        this.barrier = new SharedBarrier(log);
+        this.barrier = new SharedBarrier(log, readers);
     }
 
     void start(ScheduledExecutorService timer) {

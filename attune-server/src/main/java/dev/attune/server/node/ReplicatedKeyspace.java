@@ -39,7 +39,7 @@ final class ReplicatedKeyspace implements Keyspace {
     private static final long IN_FLIGHT_BYTES_MAX = 64L << 20;
     private static final long WAIT_MILLIS_MAX = 10_000;
     private static final long READ_MILLIS_MAX = 5_000;
-    private static final long RETRY_MILLIS = 20;
+    private static final long RETRY_MILLIS = 10;
     private static final long START_RETRY_MILLIS = 1_000;
 
     private final StateHost host;
@@ -75,7 +75,7 @@ final class ReplicatedKeyspace implements Keyspace {
         this.timer = threads.timer();
         this.quarantine = rules.quarantine();
         this.room = rules.room();
-        this.barrier = new SharedBarrier(log);
+        this.barrier = new SharedBarrier(log, readers);
     }
 
     @Override
@@ -108,7 +108,10 @@ final class ReplicatedKeyspace implements Keyspace {
         try {
             quarantine.check();
             if (level.linearizable()) {
-                return barrier.pass().thenApplyAsync(done -> host.read(operation), readers);
+                // One key is read sooner than a thread is woken; more must not hold up the others of its batch.
+                boolean quick = operation instanceof Operation.Range read
+                        && read.range().isSingleKey();
+                return barrier.pass().thenApplyAsync(done -> host.read(operation), quick ? Runnable::run : readers);
             }
             if (level.minRevision() > host.revision()) {
                 return waiters.await(level.minRevision())

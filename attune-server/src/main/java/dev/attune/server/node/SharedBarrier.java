@@ -4,6 +4,7 @@ import dev.attune.consensus.ReplicatedLog;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +17,18 @@ final class SharedBarrier {
     private static final long WAIT_SECONDS_MAX = 5;
 
     private final ReplicatedLog log;
+    private final Executor waiters;
     private final Object guard = new Object();
     private @Nullable CompletableFuture<Void> next;
     private boolean running;
 
-    SharedBarrier(ReplicatedLog log) {
+    /** @param waiters runs those who have passed, a batch in one task */
+    SharedBarrier(ReplicatedLog log, Executor waiters) {
+        this.waiters = waiters;
         this.log = log;
     }
 
-    /** Completes on an engine thread once a local read is linearizable, or fails in time. */
+    /** Completes once a local read is linearizable, or fails in time. */
     CompletableFuture<Void> pass() {
         CompletableFuture<Void> waiter;
         synchronized (guard) {
@@ -57,7 +61,7 @@ final class SharedBarrier {
         log.readBarrier().whenComplete((index, failure) -> {
             // The next round starts first: it need not wait until this one's readers have read.
             start();
-            if (failure == null) batch.complete(null);
+            if (failure == null) waiters.execute(() -> batch.complete(null));
             else batch.completeExceptionally(failure);
         });
     }

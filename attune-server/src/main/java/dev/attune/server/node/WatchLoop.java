@@ -5,20 +5,27 @@ import dev.attune.store.WatchHub;
 import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that steps the watch hub: after each batch, and for as long as there is more to deliver. It holds the
+ * Steps the watch hub: after each batch, and on a thread of its own for as long as there is more to deliver. It holds the
  * state's read lock for one step at a time. What others want of the hub is queued, so sinks may close their own watch.
  */
 final class WatchLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchLoop.class);
     private static final long PROGRESS_NANOS = 1_000_000_000;
+    private static final long CLOSE_MILLIS_MAX = 5_000;
+
+    // More would keep the writers of a batch waiting for their answers.
+    private static final int TOLD_AT_ONCE_MAX = 64;
 
     private final StateHost host;
+    private final ReentrantLock stepping = new ReentrantLock();
     private final WatchHub hub;
     private final ConcurrentLinkedQueue<Runnable> wishes = new ConcurrentLinkedQueue<>();
     private final Consumer<Throwable> onFatal;
@@ -27,6 +34,7 @@ final class WatchLoop implements AutoCloseable {
     private volatile boolean closed;
     private volatile int watchers;
     private volatile int behind;
+    private volatile boolean catchingUp;
 
     WatchLoop(StateHost host, String node, Consumer<Throwable> onFatal) {
         this.host = host;
@@ -38,6 +46,21 @@ final class WatchLoop implements AutoCloseable {
 
     void start() {
         thread.start();
+    }
+
+    /** A batch was applied. Few watchers are told on the caller's thread, which is less work than waking another. */
+    void applied() {
+        if (catchingUp || watchers > TOLD_AT_ONCE_MAX || !stepping.tryLock()) {
+            signal();
+            return;
+        }
+        try {
+            if (!closed && step()) signal();
+        } catch (RuntimeException | Error e) {
+            fail(e);
+        } finally {
+            stepping.unlock();
+        }
     }
 
     /** There is something new to deliver. */
@@ -96,21 +119,27 @@ final class WatchLoop implements AutoCloseable {
                     LockSupport.parkNanos(this, PROGRESS_NANOS - (now - lastProgress));
             }
         } catch (RuntimeException | Error e) {
-            // A failure here comes from the state itself: a member that cannot read it must not go on.
-            LOG.error("event=watch-loop-failed", e);
-            onFatal.accept(e);
+            fail(e);
         }
     }
 
+    /** A failure here comes from the state itself: a member that cannot read it must not go on. */
+    private void fail(Throwable failure) {
+        LOG.error("event=watch-loop-failed", failure);
+        onFatal.accept(failure);
+    }
+
     private boolean step() {
+        stepping.lock();
         host.lock().readLock().lock();
         try {
             for (Runnable wish = wishes.poll(); wish != null; wish = wishes.poll()) wish.run();
-            boolean more = hub.advance();
+            catchingUp = hub.advance();
             watchers = hub.watcherCount();
-            return more;
+            return catchingUp;
         } finally {
             host.lock().readLock().unlock();
+            stepping.unlock();
         }
     }
 
@@ -120,7 +149,8 @@ final class WatchLoop implements AutoCloseable {
         LockSupport.unpark(thread);
         if (Thread.currentThread() == thread) return;
         try {
-            thread.join(5_000);
+            thread.join(CLOSE_MILLIS_MAX);
+            if (stepping.tryLock(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)) stepping.unlock();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -128,7 +158,7 @@ final class WatchLoop implements AutoCloseable {
 
     /** One watch from outside the loop. */
     final class Handle implements Keyspace.Watch {
-        // Written and read by the loop only.
+        // Written and read within steps only.
         private long id;
         private volatile boolean closed;
 

@@ -1,236 +1,193 @@
 package dev.attune.bench;
 
+import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/**
- * Reads and waiting requests in the protocols of other centres, on one node that it starts, over bare connections.
- *
- * <pre>FacadeLoad [ROUNDS [CLASS-PATH-OF-SPRING'S-SERVER [CONSUL]]]</pre>
- */
-public final class FacadeLoad {
+/** Reads and waiting requests in the protocols of other centres, on one node that it starts, over bare connections. */
+@Command(
+        name = "facade-load",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Measures the facades, beside the real servers that are named. Runs in the checkout's folder.")
+public final class FacadeLoad implements Callable<Integer> {
     private static final String OURS = "attune";
     private static final String THEIRS = "real server";
     // Below those that the system hands out to the load's connections: some protocols use ports beside theirs.
     private static final int FIRST_PORT = 21_000;
+    private static final int FIRST_REAL_PORT = 21_500;
     private static final int READERS = 64;
     private static final int SECONDS = 3;
     private static final int WARM_SECONDS = 8;
-    private static final int WAITING = 10_000;
     private static final int SINGLE_CHANGES = 21;
-    private static final String FILES = "/api/v1/envs/prod/apps/fleet/files/";
-    private static final String PADDING = "x".repeat(1_000);
-    private static final String SPRING_READ = "/fleet/default";
-    /** Each with the path of a read. */
-    private static final Map<String, String> READS = new TreeMap<>(Map.of(
-            "nacos",
-            "/nacos/v1/cs/configs?dataId=application.properties&group=fleet",
-            "apollo",
-            "/configs/fleet/default/application",
-            "consul",
-            "/v1/kv/fleet",
-            "openfeature",
-            "/ofrep/v1/evaluate/flags/v",
-            "spring-config",
-            SPRING_READ));
+    private static final List<String> FACADES =
+            Stream.of(Dialect.values()).map(each -> each.facade).distinct().toList();
+
+    @Option(names = "--rounds", defaultValue = "5", description = "Default: 5")
+    private int rounds;
+
+    @Option(names = "--only", split = ",", description = "Of ${COMPLETION-CANDIDATES}.")
+    private List<Dialect> only = List.of(Dialect.values());
+
+    @Option(names = "--waiting", defaultValue = "10000", description = "Requests that wait at once. Default: 10000")
+    private int waiting;
+
+    @Option(names = "--etcd", paramLabel = "PROGRAM")
+    private @Nullable Path etcd;
+
+    @Option(names = "--consul", paramLabel = "PROGRAM")
+    private @Nullable Path consul;
+
+    @Option(names = "--spring", paramLabel = "CLASS-PATH", description = "Of Spring's config server.")
+    private @Nullable String spring;
 
     private final Results results = new Results(List.of(OURS, THEIRS));
-    private final NodeApi api;
-    private final NodeProcess node;
-    private final String token;
 
-    private FacadeLoad(Cluster cluster, String token) {
-        this.api = new NodeApi(cluster.endpoints().get(0), token);
-        this.node = cluster.nodes().get(0);
-        this.token = token;
+    private FacadeLoad() {}
+
+    /** Prints a table. */
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new FacadeLoad())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments));
     }
 
-    /** Runs it in the checkout's folder and prints a table. */
-    public static void main(String[] arguments) throws Exception {
-        int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
+    /**
+     * Who is measured in a protocol.
+     *
+     * @param writer takes the changes
+     * @param heap measures it in bytes; null where that cannot be done
+     */
+    private record Served(
+            String system, Dialect dialect, int port, String token, NodeApi writer, @Nullable Callable<Double> heap) {
+        InetSocketAddress address() {
+            return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        }
+    }
+
+    @Override
+    public Integer call() throws Exception {
         Path work = Files.createTempDirectory("attune-bench");
-        List<Integer> ports = new ArrayList<>();
-        for (int i = 0; i < READS.size() + 4; i++) ports.add(FIRST_PORT + 10 * i);
-        List<String> names = List.copyOf(READS.keySet());
-        List<String> options = names.stream()
-                .map(name -> "--facade=" + name + "=127.0.0.1:" + ports.get(names.indexOf(name)) + ",anonymous="
+        List<String> options = FACADES.stream()
+                .map(name -> "--facade=" + name + "=127.0.0.1:" + port(name) + ",anonymous="
                         + work.resolve("attune.token") + (name.equals("openfeature") ? ",app=fleet" : ""))
                 .toList();
         var attune = Contender.Attune.launched("attune", Path.of(Contender.Attune.LAUNCHER), options, work);
-        int springPort = ports.get(names.size());
-        Process spring = arguments.length > 1 ? spring(arguments[1], springPort, work) : null;
-        List<Integer> consulPorts = ports.subList(names.size() + 1, ports.size());
-        Process consul = arguments.length > 2 ? consul(arguments[2], consulPorts, work) : null;
-        try (Cluster cluster = Cluster.start(attune, 1, work)) {
-            FacadeLoad load = new FacadeLoad(cluster, attune.token());
+        try (RealServers real = new RealServers(work, FIRST_REAL_PORT);
+                Cluster cluster = Cluster.start(attune, 1, work)) {
+            if (spring != null) real.spring(spring);
+            if (consul != null) real.consul(consul);
+            if (etcd != null) real.etcd(etcd);
             for (int round = 0; round < rounds; round++) {
                 int warm = round == 0 ? WARM_SECONDS : 1;
-                for (String name : names) load.measure(OURS, name, ports.get(names.indexOf(name)), warm);
-                if (consul != null) load.measure(THEIRS, "consul", consulPorts.get(0), 1);
-                if (spring != null)
-                    load.results.add("spring-config reads (/s)", THEIRS, load.reads(springPort, SPRING_READ, 3 * warm));
+                for (Dialect each : only) measure(ours(each, cluster, attune.token()), warm);
+                for (Dialect each : only) {
+                    Integer port = real.ports().get(each);
+                    if (port != null)
+                        measure(
+                                new Served(THEIRS, each, port, "none", new NodeApi("127.0.0.1:" + port, ""), null),
+                                each == Dialect.SPRING_CONFIG ? 3 * warm : 1);
+                }
             }
-            System.out.println(load.results.markdown());
+            System.out.println(results.markdown());
+            return 0;
         } finally {
-            if (spring != null) spring.destroyForcibly().waitFor();
-            if (consul != null) consul.destroyForcibly().waitFor();
             Cluster.delete(work);
         }
     }
 
-    /** Over a folder, which is its fastest way. */
-    private static Process spring(String classPath, int port, Path work) throws IOException {
-        Files.writeString(work.resolve("fleet.properties"), "v=" + PADDING + "\n");
-        return new ProcessBuilder(
-                        "java",
-                        "-Xmx512m",
-                        "-cp",
-                        classPath,
-                        "org.springframework.cloud.config.server.ConfigServerApplication",
-                        "--spring.profiles.active=native",
-                        "--spring.cloud.config.server.native.search-locations=" + work.toUri(),
-                        "--server.address=127.0.0.1",
-                        "--server.port=" + port,
-                        "--server.tomcat.max-keep-alive-requests=-1",
-                        "--logging.level.root=WARN")
-                .redirectErrorStream(true)
-                .redirectOutput(work.resolve("spring.log").toFile())
-                .start();
+    private static int port(String facade) {
+        return FIRST_PORT + 10 * FACADES.indexOf(facade);
     }
 
-    /** One server that keeps its data on disk, and speaks to nobody else. */
-    private static Process consul(String binary, List<Integer> ports, Path work) throws IOException {
-        String settings = "disable_update_check = true limits { http_max_conns_per_client = 20000 }"
-                + " ports { http = %d server = %d serf_lan = %d serf_wan = -1 dns = -1 grpc = -1 }"
-                        .formatted(ports.get(0), ports.get(1), ports.get(2));
-        return new ProcessBuilder(
-                        binary,
-                        "agent",
-                        "-server",
-                        "-bootstrap",
-                        "-bind=127.0.0.1",
-                        "-data-dir=" + work.resolve("consul"),
-                        "-hcl=" + settings)
-                .redirectErrorStream(true)
-                .redirectOutput(work.resolve("consul.log").toFile())
-                .start();
+    private static Served ours(Dialect dialect, Cluster cluster, String token) {
+        int port = port(dialect.facade) + dialect.portsAbove;
+        NodeApi node = new NodeApi(cluster.endpoints().get(0), token);
+        return new Served(
+                OURS,
+                dialect,
+                port,
+                token,
+                dialect.writesItself() ? new NodeApi("127.0.0.1:" + port, "") : node,
+                () -> {
+                    cluster.nodes().get(0).collect();
+                    return node.metric("attune_heap_used_bytes");
+                });
     }
 
-    private void measure(String system, String name, int port, int warmSeconds) throws Exception {
-        NodeApi own = new NodeApi("127.0.0.1:" + port, token);
-        String waiting = change(name, own).call();
-        results.add(name + " reads (/s)", system, reads(port, Objects.requireNonNull(READS.get(name)), warmSeconds));
-        if (waiting.isEmpty()) return;
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    private void measure(Served served, int warmSeconds) throws Exception {
+        Dialect dialect = served.dialect;
+        String name = dialect.label();
+        // Spring's own server has its value in a folder.
+        if (served.system.equals(OURS) || dialect.writesItself()) dialect.change(served.writer);
+        results.add(name + " reads (/s)", served.system, reads(served, warmSeconds));
+        if (dialect == Dialect.SPRING_CONFIG) return;
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < SINGLE_CHANGES; i++)
             try (ParkedRequests one = new ParkedRequests()) {
-                one.park(address, change(name, own).call(), 1);
+                one.park(served.address(), waitingRequest(served), 1);
                 TimeUnit.MILLISECONDS.sleep(50);
-                millis.add(toTheLast(name, own, one, 1));
+                millis.add(toTheLast(served, one));
             }
-        results.add(name + " change to a listener (p50 ms)", system, Summary.percentile(millis, 50));
-
-        // A port takes 10,000 connections, and in this protocol the writer needs some of them.
-        int count = name.equals("consul") ? WAITING - 10 : WAITING;
-        double before = heapBytes();
+        results.add(name + " change to a listener (p50 ms)", served.system, Summary.percentile(millis, 50));
+        // A port takes 10,000 connections, and the writer may need some of them.
+        int count = dialect.writesItself() ? waiting - 10 : waiting;
+        Callable<Double> heap = served.heap;
+        double before = heap == null ? 0 : heap.call();
         try (ParkedRequests all = new ParkedRequests()) {
-            all.park(address, change(name, own).call(), count);
-            TimeUnit.SECONDS.sleep(2);
-            if (system.equals(OURS))
-                results.add(name + " heap for each of 10,000 (KiB)", system, (heapBytes() - before) / 1024 / count);
-            results.add(name + " change to the last of 10,000 (ms)", system, toTheLast(name, own, all, count));
+            all.park(served.address(), waitingRequest(served), count);
+            all.settle(TimeUnit.SECONDS.toMillis(2));
+            if (heap != null)
+                results.add(
+                        name + " heap for each that waits (KiB)", served.system, (heap.call() - before) / 1024 / count);
+            results.add(name + " change to the last (ms)", served.system, toTheLast(served, all));
         }
     }
 
-    private double heapBytes() throws Exception {
-        node.collect();
-        return api.metric("attune_heap_used_bytes");
+    private static Bytes waitingRequest(Served served) throws Exception {
+        return served.dialect.change(served.writer).waitForNext().call();
     }
 
     /** From before the change is sent. */
-    private double toTheLast(String name, NodeApi own, ParkedRequests parked, int count) throws Exception {
-        parked.settle();
+    private static double toTheLast(Served served, ParkedRequests parked) throws IOException, InterruptedException {
+        parked.settle(1);
         long sent = System.nanoTime();
-        change(name, own);
-        double[] answers = parked.answers(sent, TimeUnit.SECONDS.toNanos(20));
-        if (answers.length < count) throw new IOException(answers.length + " of " + count + " were answered");
-        return answers[count - 1];
+        parked.await(served.dialect.change(served.writer).sign());
+        return (System.nanoTime() - sent) / 1e6;
     }
 
-    /** Changes what a protocol reads; the result makes the request that waits for the next change, where it has one. */
-    private Callable<String> change(String name, NodeApi own) throws Exception {
-        String value = System.nanoTime() + PADDING;
-        if (name.equals("consul")) {
-            own.call("PUT", "/v1/kv/fleet", value);
-            return () -> get("/v1/kv/fleet?index="
-                    + own.json("GET", "/v1/kv/fleet", "").path(0).path("ModifyIndex"));
-        }
-        if (name.equals("openfeature")) {
-            api.call(
-                    "PUT",
-                    FILES + "flags.json",
-                    "{\"flags\": {\"v\": {\"defaultVariant\": \"a\", \"variants\": {\"a\": \"" + value + "\"}}}}");
-            return () -> get("/ofrep/v1/events");
-        }
-        String text = "v=" + value + "\n";
-        long revision = api.json("PUT", FILES + "application.properties", text)
-                .path("revision")
-                .asLong();
-        if (name.equals("apollo"))
-            return () -> get("/notifications/v2?appId=fleet&notifications="
-                    + URLEncoder.encode(
-                            "[{\"namespaceName\":\"application\",\"notificationId\":" + revision + "}]",
-                            StandardCharsets.UTF_8));
-        if (!name.equals("nacos")) return () -> "";
-        String md5 = HexFormat.of()
-                .formatHex(MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8)));
-        String form = "Listening-Configs=application.properties%02fleet%02" + md5 + "%01";
-        return () -> "POST /nacos/v1/cs/configs/listener HTTP/1.1\r\nHost: node\r\nLong-Pulling-Timeout: 60000\r\n"
-                + "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: " + form.length() + "\r\n\r\n"
-                + form;
-    }
-
-    private static String get(String target) {
-        return "GET " + target + " HTTP/1.1\r\nHost: node\r\n\r\n";
-    }
-
-    private double reads(int port, String path, int warmSeconds) throws Exception {
-        BlockingQueue<PlainHttp> free = new ArrayBlockingQueue<>(READERS);
-        for (int i = 0; i < READERS; i++) free.add(new PlainHttp("127.0.0.1:" + port, token));
+    /** One thread keeps a request open on each connection: as many threads would take a quarter of a small machine. */
+    private static double reads(Served served, int warmSeconds) throws Exception {
+        List<Dialect.Reader> readers = new ArrayList<>();
         Load.Call read = number -> {
-            PlainHttp http = free.take();
+            Dialect.Reader reader = readers.get((int) (number % READERS));
             try {
-                int status = http.send(path.startsWith("/ofrep") ? "POST" : "GET", path, "", new byte[0]);
-                if (status != 200) throw new IOException(path + ": " + status);
+                reader.answer().run();
+                reader.ask().run();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
-            } finally {
-                free.add(http);
             }
         };
         try {
-            double unused = Load.rate(READERS, warmSeconds, read);
-            return Load.rate(READERS, SECONDS, read);
+            for (int i = 0; i < READERS; i++) readers.add(served.dialect.reader(served.address(), served.token));
+            for (Dialect.Reader each : readers) each.ask().run();
+            double unused = Load.rate(1, warmSeconds, read);
+            return Load.rate(1, SECONDS, read);
         } finally {
-            for (PlainHttp each : free) each.close();
+            for (Dialect.Reader each : readers) each.connection().close();
         }
     }
 }

@@ -56,11 +56,15 @@ final class Load {
     /** The same over so many keys, in no order. */
     static double writeRate(Peer peer, int callers, int seconds, int keys)
             throws InterruptedException, ExecutionException {
+        return rate(callers, seconds, write(peer, keys));
+    }
+
+    private static Call write(Peer peer, int keys) {
         byte[] value = new byte[WRITE_BYTES];
         Arrays.fill(value, (byte) 'v');
-        return rate(callers, seconds, number -> {
+        return number -> {
             var unused = peer.put("bench/w/" + number * 7_919 % keys, value).get(CALL_SECONDS, TimeUnit.SECONDS);
-        });
+        };
     }
 
     /** Linearizable reads a second; each must find its value whole. */
@@ -85,11 +89,15 @@ final class Load {
      * @return writes a second of the last span
      */
     static double warm(Peer peer, int callers) throws InterruptedException, ExecutionException {
+        return warm(callers, write(peer, WRITE_KEYS));
+    }
+
+    private static double warm(int callers, Call call) throws InterruptedException, ExecutionException {
         double best = 0;
         double last = 0;
         int flat = 0;
         for (int span = 0; span < WARM_SPANS_MAX && flat < 2; span++) {
-            last = writeRate(peer, callers, WARM_SPAN_SECONDS);
+            last = rate(callers, WARM_SPAN_SECONDS, call);
             flat = last < best * 1.1 ? flat + 1 : 0;
             best = Math.max(best, last);
         }
@@ -227,13 +235,13 @@ final class Load {
         double unused = all(count, number -> peer.put("bench/w/" + number, value));
     }
 
-    /** Releases a second of files that exist, after some time to warm up; where there are no files, writes of keys. */
+    /** Releases a second of files that exist, at working speed; where there are no files, writes of keys. */
     static double releases(Peer peer, int seconds) throws InterruptedException, ExecutionException {
         Call release = number -> {
             byte[] text = ("v=" + System.nanoTime() + "f".repeat(WRITE_BYTES)).getBytes(UTF_8);
             var unused = peer.changeFile((int) (number % WRITE_KEYS), text).get(CALL_SECONDS, TimeUnit.SECONDS);
         };
-        double unused = rate(FILES_OUTSTANDING, 2 * seconds, release);
+        double unused = warm(FILES_OUTSTANDING, release);
         return rate(FILES_OUTSTANDING, seconds, release);
     }
 

@@ -19,7 +19,10 @@ public final class NodeApi {
     private final String endpoint;
     private final String token;
 
-    /** @param endpoint host and port */
+    /**
+     * @param endpoint host and port
+     * @param token empty for none
+     */
     public NodeApi(String endpoint, String token) {
         this.endpoint = endpoint;
         this.token = token;
@@ -27,9 +30,9 @@ public final class NodeApi {
 
     /** What the node answers, whatever it is. */
     public HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + endpoint + path))
-                .header("Authorization", "Bearer " + token)
-                .timeout(TIMEOUT)
+        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create("http://" + endpoint + path));
+        if (!token.isEmpty()) builder.header("Authorization", "Bearer " + token);
+        HttpRequest request = builder.timeout(TIMEOUT)
                 .method(
                         method,
                         body.isEmpty()

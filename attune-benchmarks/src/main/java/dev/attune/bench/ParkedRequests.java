@@ -1,5 +1,6 @@
 package dev.attune.bench;
 
+import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -8,67 +9,57 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Requests that wait for their answer, each on a connection of its own, all in one thread. */
 final class ParkedRequests implements AutoCloseable {
+    private static final long ANSWER_SECONDS_MAX = 20;
+
     private final Selector selector = Selector.open();
     private final List<SocketChannel> channels = new ArrayList<>();
-    private final ByteBuffer buffer = ByteBuffer.allocate(4_096);
+    private final ByteBuffer buffer = ByteBuffer.allocate(8_192);
 
     ParkedRequests() throws IOException {}
 
     /** Sends the same request on this many new connections. */
-    void park(InetSocketAddress address, String request, int count) throws IOException {
-        byte[] bytes = request.getBytes(StandardCharsets.UTF_8);
+    void park(InetSocketAddress address, Bytes request, int count) throws IOException {
         for (int i = 0; i < count; i++) {
             SocketChannel channel = SocketChannel.open(address);
             channels.add(channel);
-            ByteBuffer left = ByteBuffer.wrap(bytes);
+            ByteBuffer left = ByteBuffer.wrap(request.unsafeArray());
             while (left.hasRemaining()) channel.write(left);
             channel.configureBlocking(false);
             channel.register(selector, SelectionKey.OP_READ);
         }
     }
 
-    /** Takes what streams send when they begin; a poll that is answered already has not waited. */
-    void settle() throws IOException {
-        while (selector.selectNow() > 0) {
-            for (SelectionKey each : selector.selectedKeys()) {
-                String begins = read(each);
-                if (!begins.contains("text/event-stream")) throw new IOException("a request did not wait: " + begins);
-            }
+    /** Takes what streams send when they begin, until all were quiet for so long. A poll that is answered here will be missed. */
+    void settle(long quietMillis) throws IOException {
+        while (selector.select(quietMillis) > 0) {
+            for (SelectionKey each : selector.selectedKeys()) read(each);
             selector.selectedKeys().clear();
         }
     }
 
     private String read(SelectionKey key) throws IOException {
-        ((SocketChannel) key.channel()).read(buffer.clear());
+        if (((SocketChannel) key.channel()).read(buffer.clear()) < 0)
+            throw new IOException("a waiting request was cut off");
         return new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1);
     }
 
-    /** How many milliseconds after a moment each answer began, sorted; those that do not come in time are missing. */
-    double[] answers(long sinceNanos, long mostNanos) throws IOException {
-        double[] after = new double[channels.size()];
-        int answered = 0;
-        while (answered < after.length && System.nanoTime() - sinceNanos < mostNanos) {
+    /** Returns when each was sent something with this text in it. */
+    void await(String sign) throws IOException {
+        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(ANSWER_SECONDS_MAX);
+        for (int answered = 0;
+                answered < channels.size();
+                selector.selectedKeys().clear()) {
+            if (System.nanoTime() - until > 0)
+                throw new IOException(answered + " of " + channels.size() + " were answered");
             selector.select(100);
-            double now = (System.nanoTime() - sinceNanos) / 1e6;
-            for (Iterator<SelectionKey> each = selector.selectedKeys().iterator(); each.hasNext(); ) {
-                SelectionKey key = each.next();
-                each.remove();
-                key.cancel();
-                String begins = read(key);
-                if (!begins.startsWith("HTTP/1.1 200") && !begins.contains("data:"))
-                    throw new IOException("a waiting request got: " + begins);
-                after[answered++] = now;
-            }
+            for (SelectionKey each : selector.selectedKeys())
+                if (read(each).contains(sign) && each.attach(sign) == null) answered++;
         }
-        double[] all = Arrays.copyOf(after, answered);
-        Arrays.sort(all);
-        return all;
     }
 
     @Override

@@ -1,12 +1,10 @@
 package dev.attune.bench;
 
-import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /**
  * One connection that is asked one thing at a time and costs next to nothing, so that on a small machine the load leaves
@@ -18,6 +16,9 @@ final class PlainHttp implements AutoCloseable {
 
     private final Socket socket;
     private final InputStream in;
+    private final byte[] buffer = new byte[8 << 10];
+    private int at;
+    private int end;
     private final String endpoint;
     private final String token;
 
@@ -29,7 +30,7 @@ final class PlainHttp implements AutoCloseable {
         socket = new Socket(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
-        in = new BufferedInputStream(socket.getInputStream(), 8 << 10);
+        in = socket.getInputStream();
     }
 
     /**
@@ -38,11 +39,11 @@ final class PlainHttp implements AutoCloseable {
      * @param header one more line, or empty
      */
     int put(String path, String header, byte[] body) throws IOException {
-        return send("PUT", path, header, body);
+        ask(request("PUT", path, header, body));
+        return answer();
     }
 
-    /** The status of an answer that is read whole. */
-    int send(String method, String path, String header, byte[] body) throws IOException {
+    byte[] request(String method, String path, String header, byte[] body) {
         byte[] head = (method + " " + path + " HTTP/1.1\r\nHost: " + endpoint + "\r\nAuthorization: Bearer " + token
                         + "\r\nContent-Length: " + body.length + "\r\n" + header + (header.isEmpty() ? "" : "\r\n")
                         + "\r\n")
@@ -50,34 +51,61 @@ final class PlainHttp implements AutoCloseable {
         byte[] all = new byte[head.length + body.length];
         System.arraycopy(head, 0, all, 0, head.length);
         System.arraycopy(body, 0, all, head.length, body.length);
-        socket.getOutputStream().write(all);
+        return all;
+    }
+
+    void ask(byte[] request) throws IOException {
+        socket.getOutputStream().write(request);
+    }
+
+    /** The status of the answer, which is read whole. */
+    int answer() throws IOException {
         int status = Integer.parseInt(line().substring(9, 12));
         int length = 0;
         boolean chunked = false;
         for (String line = line(); !line.isEmpty(); line = line()) {
-            String field = line.toLowerCase(Locale.ROOT);
-            if (field.startsWith("content-length:"))
+            if (line.regionMatches(true, 0, "content-length:", 0, 15))
                 length = Integer.parseInt(line.substring(15).strip());
-            chunked |= field.startsWith("transfer-encoding:");
+            chunked |= line.regionMatches(true, 0, "transfer-encoding:", 0, 18);
         }
         if (length > BODY_BYTES_MAX) throw new IOException("answer: " + length + " bytes");
-        in.skipNBytes(length);
+        skip(length);
         while (chunked) {
             int chunk = Integer.parseInt(line(), 16);
-            in.skipNBytes(chunk + 2L);
+            skip(chunk + 2);
             chunked = chunk > 0;
         }
         return status;
     }
 
     private String line() throws IOException {
-        StringBuilder line = new StringBuilder(64);
+        String line = "";
         while (true) {
-            int next = in.read();
-            if (next < 0) throw new EOFException("the node closed the connection");
-            if (next == '\n') return line.toString();
-            if (next != '\r') line.append((char) next);
+            fill();
+            int from = at;
+            while (at < end && buffer[at] != '\n') at++;
+            line = line.concat(new String(buffer, from, at - from, StandardCharsets.ISO_8859_1));
+            if (at == end) continue;
+            at++;
+            return line.strip();
         }
+    }
+
+    private void skip(int bytes) throws IOException {
+        int left = bytes;
+        while (left > 0) {
+            fill();
+            int taken = Math.min(left, end - at);
+            at += taken;
+            left -= taken;
+        }
+    }
+
+    private void fill() throws IOException {
+        if (at < end) return;
+        at = 0;
+        end = in.read(buffer);
+        if (end < 0) throw new EOFException("the node closed the connection");
     }
 
     @Override

@@ -1,3 +1,5 @@
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dev.openfeature.contrib.providers.flagd.Config;
 import dev.openfeature.contrib.providers.flagd.FlagdOptions;
 import dev.openfeature.contrib.providers.flagd.FlagdProvider;
@@ -12,12 +14,12 @@ import java.util.Scanner;
 
 /**
  * Evaluates flags with OpenFeature's SDK: a line of its input is a type, a flag, a user and a version. Arguments: provider
- * ({@code ofrep}, {@code sync} or {@code rpc}), port.
+ * ({@code ofrep}, {@code sync} or {@code rpc}), port, and for {@code ofrep} a key or nothing.
  */
 public class OpenFeatureProgram {
     public static void main(String[] arguments) throws Exception {
         OpenFeatureAPI api = OpenFeatureAPI.getInstance();
-        api.setProviderAndWait(provider(arguments[0], Integer.parseInt(arguments[1])));
+        api.setProviderAndWait(provider(arguments[0], Integer.parseInt(arguments[1]), arguments[2]));
         Client client = api.getClient();
         client.onProviderConfigurationChanged(details -> System.out.println("changed"));
         System.out.println("ready");
@@ -26,10 +28,12 @@ public class OpenFeatureProgram {
         System.exit(0);
     }
 
-    private static FeatureProvider provider(String kind, int port) {
+    private static FeatureProvider provider(String kind, int port, String key) {
         if (kind.equals("ofrep"))
-            return OfrepProvider.constructProvider(
-                    OfrepProviderOptions.builder().baseUrl("http://127.0.0.1:" + port).build());
+            return OfrepProvider.constructProvider(OfrepProviderOptions.builder()
+                    .baseUrl("http://127.0.0.1:" + port)
+                    .headers(key.isEmpty() ? ImmutableMap.of() : ImmutableMap.of("X-API-Key", ImmutableList.of(key)))
+                    .build());
         return new FlagdProvider(FlagdOptions.builder()
                 .resolverType(kind.equals("sync") ? Config.Resolver.IN_PROCESS : Config.Resolver.RPC)
                 .host("127.0.0.1")

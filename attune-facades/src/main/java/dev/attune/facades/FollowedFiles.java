@@ -67,6 +67,11 @@ public final class FollowedFiles {
                                 : failure));
     }
 
+    /** As {@link Subscriptions#asOf}. */
+    public CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision) {
+        return subscriptions.asOf(caller, instance, revision);
+    }
+
     /** The reads that an event loop finds in one turn start together, and so share one confirmation by a majority. */
     private static void afterThisTurn(Runnable start) {
         Context loop = Context.isOnEventLoopThread() ? Vertx.currentContext() : null;

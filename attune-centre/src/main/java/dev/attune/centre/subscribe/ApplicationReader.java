@@ -6,7 +6,9 @@ import dev.attune.centre.keyspace.Reads;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -64,6 +66,21 @@ final class ApplicationReader {
                 .thenCompose(loading -> {
                     loading.wanted.addAll(also);
                     return releases(loading);
+                });
+    }
+
+    /** Everything at a past revision, 1 or more. */
+    CompletableFuture<Result> loadAt(long revision) {
+        Operation.Range own =
+                Operation.Range.of(FileKeys.pointers(environment, application)).atRevision(revision);
+        return reads.found(own, ReadLevel.LINEARIZABLE)
+                .thenCompose(
+                        found -> releases(new Loading(revision, true, Set.of()).first(application, found.keyValues())))
+                .thenApply(read -> {
+                    for (Found each : read.files())
+                        if (!each.releases.keySet().containsAll(each.pointer.served()))
+                            throw new AttuneException(ErrorCode.COMPACTED, "a release of that time is no longer kept");
+                    return read;
                 });
     }
 

@@ -6,6 +6,7 @@ import dev.attune.centre.auth.Verb;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.release.Lookup;
+import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
@@ -83,6 +84,27 @@ public final class SharedSubscriptions implements Subscriptions {
                 new Subscriber(key, spec, wish.resumeAfterRevision(), sink, follower, () -> leave(application));
         follower.join(subscriber);
         return subscriber;
+    }
+
+    @Override
+    public CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision) {
+        String environment = instance.environment();
+        String application = instance.application();
+        caller.requireReadable(environment, application, Set.of());
+        ViewKey view = new ViewKey(
+                Lookup.order(instance.cluster(), instance.dataCentre()), Set.of(), new Reader(caller.rights(), true));
+        return new ApplicationReader(keyspace, environment, application)
+                .loadAt(revision)
+                .thenApplyAsync(
+                        read -> {
+                            ApplicationState state = Reach.state(application, read);
+                            return secrets.revealed(
+                                    environment,
+                                    application,
+                                    state.complete(view, state.selection(instance)),
+                                    view.reader().rights());
+                        },
+                        workers);
     }
 
     @Override

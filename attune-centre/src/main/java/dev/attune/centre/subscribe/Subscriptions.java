@@ -1,6 +1,7 @@
 package dev.attune.centre.subscribe;
 
 import dev.attune.centre.auth.Principal;
+import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Names;
 import dev.attune.model.rollout.Directive;
@@ -22,6 +23,12 @@ public interface Subscriptions {
      * node is behind {@code resumeAfterRevision}, nothing is sent until it has caught up.
      */
     Function<SubscriptionSink, Subscription> subscribe(Principal caller, Wish wish);
+
+    /**
+     * All files of an instance's application, as written, that it would have got at a past revision. Fails with {@code COMPACTED} when
+     * that is no longer kept, and with {@code FUTURE_REVISION} when there is none yet.
+     */
+    CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision);
 
     /** What an instance would get at the moment, and for each key which layer gives it, without being that instance. */
     CompletableFuture<EffectiveFiles> effective(Principal caller, InstanceSpec instance);

@@ -263,6 +263,7 @@ final class ServicesTest {
     private void subscriptions(Subscriptions subscriptions) {
         Subscriptions.Wish wish = new Subscriptions.Wish(INSTANCE, Set.of(), false, 0);
         matrix.row("Subscriptions.subscribe/2", Set.of(Verb.READ), by -> subscriptions.subscribe(by, wish));
+        matrix.row("Subscriptions.asOf/3", Set.of(Verb.READ), by -> subscriptions.asOf(by, INSTANCE, 1));
         matrix.row("Subscriptions.effective/2", Set.of(Verb.READ), by -> subscriptions.effective(by, INSTANCE));
     }
 

@@ -3,6 +3,8 @@ package dev.attune.e2e.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.e2e.cluster.Ports;
+import dev.attune.e2e.cluster.ServerCluster;
 import dev.attune.e2e.cluster.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,21 +49,40 @@ final class OpenFeatureClientsIT {
 
     private void start(String address) throws Exception {
         int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
+        for (String kind : PORT_ABOVE_BY_KIND.keySet()) start(kind, port, "");
+        for (ClientProgram each : programs.values()) each.await("ready", SOON);
+    }
+
+    /** @param key empty for none */
+    private ClientProgram start(String kind, int port, String key) throws Exception {
         String classPath = ClassPath.of(
                 "dev.openfeature:sdk:1.18.0",
                 "dev.openfeature.contrib.providers:flagd:0.11.15",
                 "dev.openfeature.contrib.providers:ofrep:0.0.2");
-        for (Map.Entry<String, Integer> each : PORT_ABOVE_BY_KIND.entrySet())
-            programs.put(
-                    each.getKey(),
-                    ClientProgram.start(
-                            directory,
-                            "OpenFeatureProgram.java",
-                            classPath,
-                            List.of(),
-                            each.getKey(),
-                            Integer.toString(port + each.getValue())));
-        for (ClientProgram each : programs.values()) each.await("ready", SOON);
+        int own = port + Objects.requireNonNull(PORT_ABOVE_BY_KIND.get(kind));
+        ClientProgram program = ClientProgram.start(
+                directory, "OpenFeatureProgram.java", classPath, List.of(), kind, Integer.toString(own), key);
+        programs.put(kind + key, program);
+        return program;
+    }
+
+    @Test
+    void providersWithoutAValidKey_areRefused() throws Exception {
+        int port = Ports.freeWith(-3, -1);
+        try (ServerCluster node = ServerCluster.prepare(1, directory)) {
+            node.servers().get(0).add("--facade", "openfeature=127.0.0.1:" + port);
+            node.start();
+            List<ClientProgram> flagd = List.of(start("sync", port, ""), start("rpc", port, ""));
+            ClientProgram known = start("ofrep", port, node.token());
+            ClientProgram stranger = start("ofrep", port, "guessed");
+
+            known.say("string missing ada 1.0.0");
+            stranger.say("string missing ada 1.0.0");
+
+            known.await("missing ada=none null FLAG_NOT_FOUND\n", SOON);
+            stranger.await("missing ada=none null GENERAL\n", SOON);
+            for (ClientProgram each : flagd) each.await("GeneralError", SOON);
+        }
     }
 
     private ClientProgram program(String kind) {

@@ -2,6 +2,7 @@ package dev.attune.e2e.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -106,6 +107,22 @@ final class SpringConfigClientIT {
             assertThat(get(server + "/orders-prod.json")).contains("\"list\":[\"x\",\"z\"]");
             assertThat(get(server + "/orders/prod/main/orders.yml")).isEqualTo("b: 2\n");
             assertThat(get(server + "/orders/prod/v1")).contains("\"status\":404", "No such label");
+
+            long version = new ObjectMapper()
+                    .readTree(get(server + "/orders/prod"))
+                    .path("version")
+                    .asLong();
+            centre.release("orders", "orders-prod.yml", "b: 5\n");
+            centre.release("application", "application-prod.yml", "a: 6\n");
+            assertThat(get(server + "/orders-prod.properties")).startsWith("a: 6\nb: 5\n");
+            assertThat(get(server + "/r" + version + "/orders-prod.properties")).startsWith("a: 4\nb: 2\n");
+            assertThat(get(server + "/orders/prod/r" + (version + 1_000))).contains("\"status\":404", "the newest");
+            ClientProgram pinned = start("4.3.0", "3.5.16", server, "--spring.cloud.config.label=r" + version);
+            pinned.say("b");
+            pinned.await("b=2", LONG);
+
+            centre.administrator().kv().compact(version + 1).join().orThrow();
+            assertThat(get(server + "/orders/prod/r" + version)).contains("\"status\":404", "the oldest readable");
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.centre.auth.Permission;
 import dev.attune.centre.http.Json;
+import dev.attune.centre.http.Problems;
 import dev.attune.centre.http.Reply;
 import dev.attune.centre.http.Request;
 import dev.attune.centre.http.Route;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,6 +35,7 @@ final class EnvironmentRoutes implements Routes {
     private static final Pattern MERGED = Pattern.compile("(.+)-([^-]+)\\.(properties|yml|yaml|json)");
 
     private static final Set<String> CURRENT = Set.of("", "main", "master");
+    private static final Pattern PAST = Pattern.compile("r[1-9][0-9]{0,17}");
     private static final String UNRESOLVED = "application/octet-stream";
 
     private final String environment;
@@ -91,18 +94,29 @@ final class EnvironmentRoutes implements Routes {
 
     private CompletableFuture<PropertySources.Found> read(
             Request request, String application, String profiles, String label) {
-        if (!CURRENT.contains(label))
-            throw new AttuneException(
-                    ErrorCode.NOT_FOUND, "No such label: " + label + " (expected: main, master or none)");
+        long revision = PAST.matcher(label).matches() ? Long.parseLong(label.substring(1)) : 0;
+        if (revision == 0 && !CURRENT.contains(label))
+            throw noSuchLabel(label, "expected: main, master, none, or r and a revision");
         InstanceSpec instance = instance(application);
-        return sources.of(request.principal(), instance, profiles).thenApply(found -> {
-            ListedInstance listed = instances.asks(request.principal(), instance);
-            List<String> files =
-                    found.own().files().stream().map(FileContent::file).toList();
-            listed.asks(files);
-            files.forEach(each -> listed.given(each, found.own()));
-            return found;
-        });
+        return sources.of(request.principal(), instance, profiles, revision)
+                .exceptionally(failure -> {
+                    if (Problems.unwrap(failure) instanceof AttuneException known
+                            && (known.code() == ErrorCode.COMPACTED || known.code() == ErrorCode.FUTURE_REVISION))
+                        throw noSuchLabel(label, String.valueOf(known.getMessage()));
+                    throw new CompletionException(Problems.unwrap(failure));
+                })
+                .thenApply(found -> {
+                    ListedInstance listed = instances.asks(request.principal(), instance);
+                    List<String> files =
+                            found.own().files().stream().map(FileContent::file).toList();
+                    listed.asks(files);
+                    files.forEach(each -> listed.given(each, found.own()));
+                    return found;
+                });
+    }
+
+    private static AttuneException noSuchLabel(String label, String why) {
+        return new AttuneException(ErrorCode.NOT_FOUND, "No such label: " + label + " (" + why + ")");
     }
 
     private CompletableFuture<Reply> environment(Request request, String profiles, String label) {

@@ -51,12 +51,15 @@ final class PropertySources {
      */
     record Found(long revision, List<Source> sources, ConfigUpdate own, ConfigUpdate shared) {}
 
-    /** @param profiles the active ones, with commas between */
-    CompletableFuture<Found> of(Principal caller, InstanceSpec instance, String profiles) {
-        CompletableFuture<ConfigUpdate> own = files(caller, instance);
+    /**
+     * @param profiles the active ones, with commas between
+     * @param revision a past one; 0 for the present
+     */
+    CompletableFuture<Found> of(Principal caller, InstanceSpec instance, String profiles, long revision) {
+        CompletableFuture<ConfigUpdate> own = files(caller, instance, revision);
         CompletableFuture<ConfigUpdate> shared = instance.application().equals(SHARED)
                 ? CompletableFuture.completedFuture(new ConfigUpdate(0, true, List.of(), List.of()))
-                : files(caller, as(SHARED, instance));
+                : files(caller, as(SHARED, instance), revision);
         Set<String> active = Arrays.stream(profiles.split(",", -1))
                 .map(String::strip)
                 .filter(each -> !each.isEmpty())
@@ -117,10 +120,10 @@ final class PropertySources {
         return value.startsWith(SEALED_HERE) && filled.startsWith(CIPHER) ? filled.substring(CIPHER.length()) : filled;
     }
 
-    /** The present files of an application; none when the caller may not see it. */
-    CompletableFuture<ConfigUpdate> files(Principal caller, InstanceSpec instance) {
+    /** The files of an application; none when the caller may not see it. */
+    private CompletableFuture<ConfigUpdate> files(Principal caller, InstanceSpec instance, long revision) {
         try {
-            return followed.now(caller, instance, Set.of());
+            return revision == 0 ? followed.now(caller, instance, Set.of()) : followed.asOf(caller, instance, revision);
         } catch (AttuneException e) {
             if (e.code() != ErrorCode.NOT_FOUND) throw e;
             return CompletableFuture.completedFuture(new ConfigUpdate(0, true, List.of(), List.of()));

@@ -78,6 +78,11 @@ final class ScriptedSubscriptions implements Subscriptions {
     }
 
     @Override
+    public CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public CompletableFuture<EffectiveFiles> effective(Principal caller, InstanceSpec instance) {
         throw new UnsupportedOperationException();
     }

@@ -6,6 +6,7 @@ import dev.attune.centre.subscribe.SubscriptionMessage;
 import dev.attune.centre.subscribe.SubscriptionSink;
 import dev.attune.centre.subscribe.Subscriptions;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Directive;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,11 @@ final class SessionFakes {
                 sink.offer(new SubscriptionMessage.Ended(ErrorCode.FAILED_PRECONDITION, "no subscriptions here"));
                 return new Nothing();
             };
+        }
+
+        @Override
+        public CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -16,9 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -85,11 +83,11 @@ public final class ServerMain implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         RunningProcess process = new RunningProcess(EXIT_FATAL);
         AttuneNode node;
-        Map<FacadeOptions, Integer> listening = new LinkedHashMap<>();
+        List<FacadeOptions> facades;
         try {
             log.install();
             if (train) settings.useForTraining(Files.createTempDirectory("attune-train"));
-            List<FacadeOptions> facades = settings.facades();
+            facades = settings.facades();
             Optional<BackupOptions> backup = backups.options();
             Optional<ProviderOptions> provider = logins.provider();
             NodeOptions options = settings.nodeOptions();
@@ -103,10 +101,10 @@ public final class ServerMain implements Callable<Integer> {
                 Thread.currentThread().join();
                 return 0;
             }
-            node = AttuneNode.start(options, process::fatal);
+            node = AttuneNode.start(options, facades, process::fatal);
             backup.ifPresent(node::saveBackups);
             provider.ifPresent(node::allowLogins);
-            for (FacadeOptions each : facades) listening.put(each, open(node, each));
+
         } catch (AttuneException | IllegalArgumentException | IOException e) {
             String message = Failures.text(e);
             err.println("attune server: " + message);
@@ -122,7 +120,7 @@ public final class ServerMain implements Callable<Integer> {
             return 0;
         }
         process.follow(node::close, node::renewCertificates);
-        tell(node, listening, out);
+        tell(node, facades, out);
         replace(node.core().status(), out);
         Thread.currentThread().join();
         return 0;
@@ -135,16 +133,6 @@ public final class ServerMain implements Callable<Integer> {
             out.println(line);
             out.flush();
         });
-    }
-
-    /** A node that cannot serve all that was asked for serves nothing. */
-    private static int open(AttuneNode node, FacadeOptions facade) throws IOException {
-        try {
-            return node.open(facade);
-        } catch (IOException e) {
-            node.close();
-            throw e;
-        }
     }
 
     private void tell(WitnessNode node, PrintWriter out) throws InterruptedException {
@@ -177,14 +165,15 @@ public final class ServerMain implements Callable<Integer> {
         out.flush();
     }
 
-    private void tell(AttuneNode node, Map<FacadeOptions, Integer> facades, PrintWriter out)
+    private void tell(AttuneNode node, List<FacadeOptions> facades, PrintWriter out)
             throws InterruptedException, IOException {
         String api = settings.scheme() + "://" + settings.listenHost() + ":" + node.apiPort();
         out.println("attune " + AttuneNode.VERSION + "  node " + settings.id() + "  data " + settings.dataDirectory());
         out.println("  API    " + api);
         out.println("  peers  " + settings.peerHost() + ":" + node.peerPort());
-        facades.forEach((facade, port) -> out.println(
-                "  facade " + facade.protocol().name() + " " + facade.http().host() + ":" + port));
+        for (int i = 0; i < facades.size(); i++)
+            out.println("  facade " + facades.get(i).protocol().name() + " "
+                    + facades.get(i).http().host() + ":" + node.facadePorts().get(i));
         out.flush();
         String told = "";
         while (true) {

@@ -12,6 +12,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -46,21 +48,32 @@ final class FacadeSettingTest {
 
     @Test
     void callersWithoutACredential_haveTheRightsOfTheAnonymousToken_elseNone() throws Exception {
-        try (AttuneNode node = AttuneNode.start(NodeOptions.single(new MemberId("n1"), directory, 0, 0), cause -> {})) {
+        Path token;
+        try (AttuneNode first = start("n1")) {
+            first.ready().get(60, TimeUnit.SECONDS);
+            token = first.tokenFile();
+        }
+        try (AttuneNode node =
+                start("n1", "greeting=127.0.0.1:0", "greeting=127.0.0.1:0,word=moin,anonymous=" + token)) {
             node.ready().get(60, TimeUnit.SECONDS);
-            int closed = node.open(FacadeSetting.parse("greeting=127.0.0.1:0", Optional.empty()));
-            int open = node.open(FacadeSetting.parse(
-                    "greeting=127.0.0.1:0,word=moin,anonymous=" + node.tokenFile(), Optional.empty()));
+            int closed = node.facadePorts().get(0);
+            int open = node.facadePorts().get(1);
 
             assertThat(get(closed).statusCode()).isEqualTo(401);
             assertThat(get(open).body()).isEqualTo("bootstrap");
             assertThat(get(open + 1).body()).isEqualTo("moin");
-            assertThatThrownBy(() -> node.open(FacadeSetting.parse("greeting=127.0.0.1:" + open, Optional.empty())))
+            assertThatThrownBy(() -> start("n2", "greeting=127.0.0.1:" + open))
                     .hasMessageContaining("127.0.0.1:" + open + " cannot be used")
                     .hasMessageContaining("--facade greeting=HOST:PORT");
-            assertThatThrownBy(() -> node.open(FacadeSetting.parse("greeting=127.0.0.1:0,word=", Optional.empty())))
+            assertThatThrownBy(() -> start("n2", "greeting=127.0.0.1:0,word="))
                     .hasMessage("--facade greeting: word: empty (expected: a word)");
         }
+    }
+
+    private AttuneNode start(String id, String... facades) throws Exception {
+        List<FacadeOptions> wanted = new ArrayList<>();
+        for (String each : facades) wanted.add(FacadeSetting.parse(each, Optional.empty()));
+        return AttuneNode.start(NodeOptions.single(new MemberId(id), directory.resolve(id), 0, 0), wanted, cause -> {});
     }
 
     private HttpResponse<String> get(int port) throws Exception {

@@ -118,7 +118,8 @@ public final class AttuneNode implements AutoCloseable {
     private volatile Optional<BackupSchedule> backups = Optional.empty();
     private volatile boolean closed;
 
-    private AttuneNode(NodeOptions options, Clock clock, Consumer<Throwable> onFatal) throws IOException {
+    private AttuneNode(NodeOptions options, List<FacadeOptions> wanted, Clock clock, Consumer<Throwable> onFatal)
+            throws IOException {
         this.options = options;
         this.clock = clock;
         data = DataDirectory.open(options);
@@ -150,7 +151,12 @@ public final class AttuneNode implements AutoCloseable {
         listener = new HttpListener(vertx, table, tokens, streams, requests);
         bootstrap = new Bootstrap(core.keyspace(), data.tokenFile(), options.administratorToken(), clock);
         try {
+            // First, so that a node which says that it is ready listens everywhere.
+            for (FacadeOptions each : wanted) facades.open(each);
             apiPort = listener.listen(options.http()).join();
+        } catch (IOException e) {
+            close();
+            throw e;
         } catch (CompletionException e) {
             close();
             throw Listening.refused(options.http(), e);
@@ -171,13 +177,20 @@ public final class AttuneNode implements AutoCloseable {
      *     should end at once
      */
     public static AttuneNode start(NodeOptions options, Consumer<Throwable> onFatal) throws IOException {
-        return start(options, Clock.systemUTC(), onFatal);
+        return start(options, List.of(), onFatal);
+    }
+
+    /** The same with listeners for the clients of other centres; one that cannot serve all of them does not start. */
+    public static AttuneNode start(NodeOptions options, List<FacadeOptions> facades, Consumer<Throwable> onFatal)
+            throws IOException {
+        return start(options, facades, Clock.systemUTC(), onFatal);
     }
 
     /** The same by another wall clock, which dates releases and ends tokens; nothing that must be safe rests on it. */
-    static AttuneNode start(NodeOptions options, Clock clock, Consumer<Throwable> onFatal) throws IOException {
+    static AttuneNode start(NodeOptions options, List<FacadeOptions> facades, Clock clock, Consumer<Throwable> onFatal)
+            throws IOException {
         try {
-            return new AttuneNode(options, clock, onFatal);
+            return new AttuneNode(options, facades, clock, onFatal);
         } catch (IOException e) {
             throw FullDisk.explained(options.dataDirectory(), e);
         } catch (RuntimeException e) {
@@ -378,9 +391,9 @@ public final class AttuneNode implements AutoCloseable {
         return ready.copy();
     }
 
-    /** Listens for the clients of another centre too; the result is the port. */
-    public int open(FacadeOptions facade) throws IOException {
-        return facades.open(facade);
+    /** The first port of each facade, in the order in which they were named. */
+    public List<Integer> facadePorts() {
+        return facades.ports();
     }
 
     /** Lets people log in at this provider. */

@@ -25,6 +25,7 @@ final class Facades {
     private final Services services;
     private final RequestMeters requests;
     private final NodeThreads threads;
+    private final List<Integer> ports = new CopyOnWriteArrayList<>();
     private final List<HttpListener> listeners = new CopyOnWriteArrayList<>();
 
     Facades(Services services, RequestMeters requests, NodeThreads threads) {
@@ -33,8 +34,13 @@ final class Facades {
         this.services = services;
     }
 
-    /** Opens the ports of one; the result is the first. */
-    int open(FacadeOptions facade) throws IOException {
+    /** The first of each that is open. */
+    List<Integer> ports() {
+        return List.copyOf(ports);
+    }
+
+    /** Opens the ports of one. */
+    void open(FacadeOptions facade) throws IOException {
         HttpOptions http = facade.http();
         Authorizer callers = facade.anonymousToken()
                 .<Authorizer>map(token -> new RightsForAll(services.authorizer(), token))
@@ -58,7 +64,7 @@ final class Facades {
                         new HttpListener(services.vertx(), each.getValue(), callers, services.streams(), requests),
                         http.withPort(first + each.getKey()));
         facade.anonymousToken().ifPresent(this::follow);
-        return first;
+        ports.add(first);
     }
 
     private void follow(AnonymousToken token) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
@@ -55,7 +56,7 @@ final class FirstTokenTest {
 
     private AttuneNode start() throws Exception {
         AttuneNode node = AttuneNode.start(
-                NodeOptions.single(new MemberId("n1"), directory.resolve("data"), 0, 0), clock, cause -> {});
+                NodeOptions.single(new MemberId("n1"), directory.resolve("data"), 0, 0), List.of(), clock, cause -> {});
         node.ready().get(60, TimeUnit.SECONDS);
         return node;
     }

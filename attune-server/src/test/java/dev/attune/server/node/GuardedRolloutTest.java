@@ -52,6 +52,7 @@ final class GuardedRolloutTest {
     void start(@TempDir Path directory) throws Exception {
         node = AttuneNode.start(
                 NodeOptions.single(new MemberId("n1"), directory.resolve("data"), 0, 0),
+                List.of(),
                 new HastyClock(SPEED),
                 cause -> {});
         node.ready().get(60, TimeUnit.SECONDS);

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -49,7 +50,7 @@ final class SignalsOfANodeTest {
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         node = AttuneNode.start(
-                NodeOptions.single(new MemberId("n1"), directory.resolve("data"), 0, 0), clock, cause -> {});
+                NodeOptions.single(new MemberId("n1"), directory.resolve("data"), 0, 0), List.of(), clock, cause -> {});
         node.ready().get(60, TimeUnit.SECONDS);
         administrator = Files.readString(node.tokenFile()).strip();
     }

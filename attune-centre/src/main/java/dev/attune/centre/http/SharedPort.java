@@ -50,7 +50,6 @@ final class SharedPort {
 
     /** @param prepare gives each server its handlers */
     SharedPort(Vertx vertx, HttpServerOptions options, Consumer<HttpServer> prepare) {
-
         this.tls = options.isSsl() ? options.getSslOptions() : null;
         this.address = options.getPort() == 0
                 ? SocketAddress.sharedRandomPort(FREE_PORTS.incrementAndGet(), options.getHost())

@@ -150,7 +150,6 @@ final class MachineAdapter extends StateMachineAdapter {
             DiskRoom room = DiskRoom.at(Path.of(writer.getPath()));
             Path file = Path.of(writer.getPath(), SNAPSHOT_NAME);
             SnapshotFiles.write(new FileDisk(), file, header, out -> view.writeTo(room.sparing(out)));
-
         } catch (IOException | RuntimeException e) {
             done.run(notNow("writing the snapshot failed", e));
             return;
@@ -177,7 +176,6 @@ final class MachineAdapter extends StateMachineAdapter {
             return false;
         }
         snapshotIndex = meta.getLastIncludedIndex();
-
         listener.restored(Peers.membership(peers(meta.getPeersList()), peers(meta.getLearnersList())));
         if (applied >= meta.getLastIncludedIndex()) return true;
         try {

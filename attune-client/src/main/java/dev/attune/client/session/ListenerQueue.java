@@ -35,7 +35,15 @@ public final class ListenerQueue implements Executor, AutoCloseable {
             if (running) return;
             running = true;
         }
-        threads.execute(this::callAll);
+        try {
+            threads.execute(this::callAll);
+        } catch (RuntimeException | Error e) {
+            // No thread was to be had; the next call asks again.
+            synchronized (this) {
+                running = false;
+            }
+            throw e;
+        }
     }
 
     private void callAll() {

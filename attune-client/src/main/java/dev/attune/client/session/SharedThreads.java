@@ -38,7 +38,12 @@ final class SharedThreads implements Executor {
     @Override
     public void execute(Runnable task) {
         waiting.add(task);
-        callAnother();
+        try {
+            callAnother();
+        } catch (RuntimeException | Error e) {
+            // A task that is refused must not run later.
+            if (waiting.remove(task)) throw e;
+        }
     }
 
     private void callAnother() {

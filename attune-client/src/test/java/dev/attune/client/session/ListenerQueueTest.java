@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,21 @@ final class ListenerQueueTest {
                 .succeedsWithin(PATIENCE);
 
         assertThat(seen).containsExactly(ClassLoader.getPlatformClassLoader(), false);
+    }
+
+    @Test
+    void callForWhichThereWasNoThread_isMadeWithTheNext() {
+        AtomicBoolean scarce = new AtomicBoolean(true);
+        ListenerQueue client = new ListenerQueue(new SharedThreads(work -> {
+            if (scarce.getAndSet(false)) throw new IllegalStateException("no thread");
+            new Thread(work).start();
+        }));
+        CompletableFuture<String> first = new CompletableFuture<>();
+        assertThatThrownBy(() -> client.execute(() -> first.complete("called"))).hasMessage("no thread");
+
+        client.execute(() -> {});
+
+        assertThat(first).succeedsWithin(PATIENCE).isEqualTo("called");
     }
 
     @Test

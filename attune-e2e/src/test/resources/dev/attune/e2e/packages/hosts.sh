@@ -18,7 +18,7 @@ cat > /tmp/systemctl << 'END'
 unit() { sed -n "s/^$1=//p" /usr/lib/systemd/system/attune.service; }
 MAINPID=$(cat /run/attune.pid 2> /dev/null || true)
 start() {
-  env --default-signal "$(unit Environment)" setsid setpriv --reuid "$(unit User)" --regid "$(unit Group)" --clear-groups $(unit ExecStart) \
+  setsid env --default-signal "$(unit Environment)" setpriv --reuid "$(unit User)" --regid "$(unit Group)" --clear-groups $(unit ExecStart) \
     >> /var/log/attune.log 2>&1 < /dev/null &
   echo $! > /run/attune.pid
 }
@@ -66,7 +66,11 @@ served() { openssl s_client -connect host4:7420 2> /dev/null | openssl x509 -noo
 cd /tmp/operator
 cp /packages/attune_*.deb .
 exec 3>&1
-trap '[ $? = 0 ] || tail -n 30 /tmp/host*/root/var/log/attune.log /tmp/*.log >&3' EXIT
+explain() {
+  ps -eo pid,state,etimes,time,args | cut -c 1-120
+  tail -n 15 /tmp/step.log /tmp/host*/root/var/{cache/attune/*/training.log,log/attune.log} /tmp/client.log
+}
+trap '[ $? = 0 ] || explain >&3' EXIT
 for step in /tmp/steps/*; do
   case $step in
     *lost)

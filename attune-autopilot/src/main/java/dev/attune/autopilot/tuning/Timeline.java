@@ -7,17 +7,15 @@ import dev.attune.centre.auth.Verb;
 import dev.attune.centre.http.Json;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.Reads;
-import dev.attune.config.format.Documents;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.Release;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** What a key was over time, by whom and why: what people released beside what policies decided. */
@@ -41,20 +39,19 @@ final class Timeline {
         return reads.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE).thenCompose(found -> {
             Pointer pointer = found.map(Pointer::decode)
                     .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "There is no file " + file + "."));
-            return views.releases(file, pointer.latest(), RELEASES_MAX).thenCompose(releases -> {
-                List<Line> lines = released(file, key, releases);
+            return views.released(file, key, pointer.latest(), RELEASES_MAX).thenCompose(releases -> {
+                List<Line> lines = released(releases);
                 return decided(caller, file, key, limit, lines).thenApply(done -> json(lines, limit));
             });
         });
     }
 
     /** Only releases that changed the key. */
-    private static List<Line> released(Coordinate file, String key, List<Release> releases) {
+    private static List<Line> released(List<TuneView.Released> releases) {
         List<Line> lines = new ArrayList<>();
         String before = null;
-        for (Release each : releases) {
-            Map<String, String> keys = Documents.keys(file.file(), each.text());
-            String value = keys == null ? "" : keys.getOrDefault(key, "");
+        for (TuneView.Released each : releases) {
+            String value = Objects.requireNonNullElse(each.value(), "");
             if (before != null && value.equals(before)) continue;
             before = value;
             lines.add(new Line(

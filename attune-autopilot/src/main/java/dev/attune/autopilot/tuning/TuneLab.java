@@ -4,11 +4,9 @@ import dev.attune.centre.auth.Principal;
 import dev.attune.centre.auth.Verb;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.PolicyTexts;
-import dev.attune.config.format.Documents;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.Release;
 import dev.attune.tuning.backtest.Backtest;
 import dev.attune.tuning.backtest.ProfileSamples;
 import dev.attune.tuning.control.Model;
@@ -19,7 +17,6 @@ import dev.attune.tuning.policy.TuningPolicy;
 import dev.attune.tuning.signal.SignalQuery;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -156,16 +153,15 @@ final class TuneLab {
     private CompletableFuture<List<ProfileSamples.Held>> held(
             LoadedPolicy policy, TargetFile target, List<ProfileSamples.Held> tried) {
         if (!tried.isEmpty()) return CompletableFuture.completedFuture(tried);
-        return views.releases(policy.target(), target.release(), RELEASES_MAX)
-                .thenApply(releases -> held(policy, releases, services.clock().millis()));
+        return views.released(policy.target(), policy.key(), target.release(), RELEASES_MAX)
+                .thenApply(releases -> held(releases, services.clock().millis()));
     }
 
-    private static List<ProfileSamples.Held> held(LoadedPolicy policy, List<Release> releases, long now) {
+    private static List<ProfileSamples.Held> held(List<TuneView.Released> releases, long now) {
         List<ProfileSamples.Held> held = new ArrayList<>();
         for (int i = 0; i < releases.size(); i++) {
-            Release each = releases.get(i);
-            Map<String, String> keys = Documents.keys(policy.target().file(), each.text());
-            String value = keys == null ? null : keys.get(policy.key());
+            TuneView.Released each = releases.get(i);
+            String value = each.value();
             if (value == null || !Setting.of(value).isNumber()) continue;
             long until = i + 1 < releases.size() ? releases.get(i + 1).timeMillis() : now;
             held.add(new ProfileSamples.Held(Setting.of(value).number(), each.timeMillis(), until));

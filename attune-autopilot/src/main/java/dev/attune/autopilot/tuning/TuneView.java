@@ -5,15 +5,16 @@ import dev.attune.centre.auth.Verb;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.Reads;
 import dev.attune.centre.policies.PolicyShelf;
+import dev.attune.config.format.Documents;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.model.kv.Operation;
 import dev.attune.tuning.decision.ClimbDecision;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Memory;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Policies and what they decided, for callers: a policy whose file, or whose key's file, they may not read looks as if it
@@ -197,11 +199,21 @@ final class TuneView {
                 .exceptionally(failure -> Optional.empty());
     }
 
-    /** The newest releases of a file, oldest first. */
-    CompletableFuture<List<Release>> releases(Coordinate file, long latest, int limit) {
+    /** What a key was in a release; {@code value} is null when it had none. */
+    record Released(
+            long number, long timeMillis, ReleaseKind kind, String author, String message, @Nullable String value) {}
+
+    /** A key in the newest releases of a file, oldest first. */
+    CompletableFuture<List<Released>> released(Coordinate file, String key, long latest, int limit) {
         KeyRange range = FileKeys.releases(file, Math.max(1, latest - limit + 1), latest + 1);
-        return reads.found(Operation.Range.of(range), ReadLevel.STALE).thenApply(found -> found.keyValues().stream()
-                .map(each -> StoredRelease.decode(each).release())
-                .toList());
+        List<Released> all = new ArrayList<>();
+        return reads.each(range, limit, ReadLevel.STALE, each -> {
+                    Release one = StoredRelease.decode(each).release();
+                    Map<String, String> keys = Documents.keys(file.file(), one.text());
+                    String value = keys == null ? null : keys.get(key);
+                    all.add(new Released(
+                            one.number(), one.timeMillis(), one.kind(), one.author(), one.message(), value));
+                })
+                .thenApply(read -> all);
     }
 }

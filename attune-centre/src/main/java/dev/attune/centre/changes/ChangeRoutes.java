@@ -51,7 +51,7 @@ public final class ChangeRoutes implements Routes {
     private void drafts(RouteTable table) {
         table.add(
                 Route.post(CHANGES, Permission.PUBLISH, "createChange", this::create)
-                        .body(4 << 20)
+                        .body(Route.BODY_BYTES_CAP)
                         .needs(Verb.EDIT)
                         .summary(
                                 "Writes a draft over several files: {\"message\": \"\", \"edits\": [{\"application\": \"a\","
@@ -66,7 +66,7 @@ public final class ChangeRoutes implements Routes {
                 .needs(Verb.READ)
                 .summary("A change with its texts."));
         table.add(Route.put(CHANGE, Permission.PUBLISH, "editChange", this::edit)
-                .body(4 << 20)
+                .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT)
                 .summary("Replaces the edits of a draft."));
     }

@@ -35,7 +35,7 @@ public final class EstateRoutes implements Routes {
                 .query("settings", "true: also attune.json, with the settings of the files and of the environment")
                 .summary("The current files as a zip: application/cluster/file; secret values stay sealed."));
         table.add(Route.post("/api/v1/envs/{env}/import/check", Permission.PUBLISH, "checkImport", this::checkImport)
-                .body(4 << 20)
+                .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT)
                 .summary("Says what releasing texts would do and changes nothing: {\"from\": \"prod\", \"files\":"
                         + " [{\"application\": \"a\", \"file\": \"f.yaml\", \"base64\": \"…\"}]}"));

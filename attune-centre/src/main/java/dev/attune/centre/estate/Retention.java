@@ -8,6 +8,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Release;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -85,23 +86,20 @@ public final class Retention {
             // A rollout may have to go back to a release that is not current any more.
             if (end <= 1 || pointer.hold() != null) return CompletableFuture.completedFuture(0);
             KeyRange old = FileKeys.releases(file, 1, end);
-            Operation.Range page = Operation.Range.of(old).withLimit(BATCH);
-            return reads.found(page, ReadLevel.LINEARIZABLE)
-                    .thenCompose(releases -> remove(rules, file, pointer, releases.keyValues()));
+            long before = clock.millis() - Duration.ofDays(rules.keepDays()).toMillis();
+            Set<Long> active = pointer.served();
+            List<Operation> deletes = new ArrayList<>();
+            return reads.each(old, BATCH, ReadLevel.LINEARIZABLE, each -> {
+                        Release release = StoredRelease.decode(each).release();
+                        if (!active.contains(release.number()) && release.timeMillis() <= before)
+                            deletes.add(Operation.Delete.of(each.key()));
+                    })
+                    .thenCompose(read -> remove(rules, file, pointer, deletes));
         });
     }
 
     private CompletableFuture<Integer> remove(
-            EnvironmentSettings rules, Coordinate file, Pointer pointer, List<KeyValue> releases) {
-        long before = clock.millis() - Duration.ofDays(rules.keepDays()).toMillis();
-        Set<Long> active = pointer.served();
-        List<Operation> writes = new ArrayList<>();
-        for (KeyValue each : releases) {
-            StoredRelease stored = StoredRelease.decode(each);
-            boolean gone = !active.contains(stored.release().number())
-                    && stored.release().timeMillis() <= before;
-            if (gone) writes.add(Operation.Delete.of(each.key()));
-        }
+            EnvironmentSettings rules, Coordinate file, Pointer pointer, List<Operation> writes) {
         if (writes.isEmpty()) return CompletableFuture.completedFuture(0);
         int count = writes.size();
         writes.add(audit.record("retention", "release.remove", file.toString(), count + " releases"));

@@ -65,15 +65,16 @@ final class FileJson {
         return json;
     }
 
-    static ObjectNode history(History history) {
+    static ObjectNode history(History<ObjectNode> history) {
         ObjectNode json = Json.object();
         json.put("revision", history.revision());
         if (history.current() > 0) json.put("current", history.current());
         else json.putNull("current");
         ArrayNode releases = json.putArray("releases");
-        for (Release release : history.releases()) {
-            ObjectNode each = release(release).put("gray", history.gray().contains(release.number()));
-            String rule = history.rules().get(release.number());
+        for (ObjectNode each : history.releases()) {
+            long number = each.path("release").asLong();
+            each.put("gray", history.gray().contains(number));
+            String rule = history.rules().get(number);
             if (rule != null) each.put("rule", rule);
             releases.add(each);
         }

@@ -221,7 +221,8 @@ public final class FileRoutes implements Routes {
                         FileRequests.coordinate(request),
                         request.queryLong("before", 0),
                         (int) limit,
-                        request.readLevel())
+                        request.readLevel(),
+                        FileJson::release)
                 .thenApply(history -> Reply.json(200, FileJson.history(history)).revision(history.revision()));
     }
 

@@ -98,6 +98,11 @@ public final class FileWrites {
         });
     }
 
+    /** For work on texts, which may take long. */
+    Executor workers() {
+        return workers;
+    }
+
     /** Does {@code step} on a worker; what it throws fails the result. */
     <T> CompletableFuture<T> working(Supplier<CompletableFuture<T>> step) {
         return CompletableFuture.supplyAsync(step, workers).thenCompose(begun -> begun);

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Files {
     /** Largest text of a file, over whatever protocol it comes, in bytes. */
-    public static final int TEXT_BYTES_MAX = 512 << 10;
+    public static final int TEXT_BYTES_MAX = Release.TEXT_BYTES_MAX;
 
     /** Most releases of one page of history. */
     public static final int PAGE_MAX = 100;
@@ -226,10 +226,11 @@ public final class Files {
         CompletableFuture<FileView> newer = to == 0 ? read(caller, file, level) : read(caller, file, to, level);
         return newer.thenCompose(after -> {
             long older = from > 0 ? from : after.release().parent();
-            if (older == 0) return CompletableFuture.completedFuture(Difference.between(file, 0, Bytes.EMPTY, after));
-            return read(caller, file, older, level)
-                    .thenApply(before ->
-                            Difference.between(file, older, before.release().text(), after));
+            CompletableFuture<Bytes> before = older == 0
+                    ? CompletableFuture.completedFuture(Bytes.EMPTY)
+                    : read(caller, file, older, level)
+                            .thenApply(view -> view.release().text());
+            return before.thenApplyAsync(text -> Difference.between(file, older, text, after), writes.workers());
         });
     }
 
@@ -261,34 +262,44 @@ public final class Files {
      *
      * @param before 0 to begin with the newest
      * @param limit most of them, 1 to {@value #PAGE_MAX}
+     * @param keep makes what is needed of each; the texts of a page may be too large to be held together
      */
-    public CompletableFuture<History> history(
-            Principal caller, Coordinate file, long before, int limit, ReadLevel level) {
+    public <T> CompletableFuture<History<T>> history(
+            Principal caller, Coordinate file, long before, int limit, ReadLevel level, Function<Release, T> keep) {
         caller.require(file, Verb.READ);
         if (limit < 1 || limit > PAGE_MAX)
             return CompletableFuture.failedFuture(new AttuneException(
                     ErrorCode.INVALID_ARGUMENT, "limit: " + limit + " (expected: 1.." + PAGE_MAX + ")"));
-        return pointer(file, level).thenCompose(found -> {
-            Pointer pointer = found.pointer.orElseThrow(() -> FilePlanner.notFound(file));
-            long end = before <= 0 ? pointer.latest() + 1 : Math.min(before, pointer.latest() + 1);
-            long start = Math.max(1, end - limit);
-            KeyRange page = FileKeys.releases(file, start, end);
-            return range(Operation.Range.of(page), ReadLevel.atLeast(found.revision))
-                    .thenApply(read -> {
-                        List<Release> releases = new ArrayList<>();
-                        Set<Long> gray = new HashSet<>();
-                        for (KeyValue each : read.keyValues()) {
-                            StoredRelease stored = StoredRelease.decode(each);
-                            releases.add(stored.release());
-                            if (stored.gray()) gray.add(stored.release().number());
-                        }
-                        Collections.reverse(releases);
-                        Map<Long, String> rules = new HashMap<>();
-                        for (GrayRule rule : pointer.gray()) rules.putIfAbsent(rule.release(), rule.name());
-                        return new History(
-                                releases, gray, rules, pointer.stable(), start > 1 ? start : 0, found.revision);
-                    });
-        });
+        return pointer(file, level)
+                .thenComposeAsync(
+                        found -> {
+                            Pointer pointer = found.pointer.orElseThrow(() -> FilePlanner.notFound(file));
+                            long end = before <= 0 ? pointer.latest() + 1 : Math.min(before, pointer.latest() + 1);
+                            long start = Math.max(1, end - limit);
+                            KeyRange page = FileKeys.releases(file, start, end);
+                            List<T> releases = new ArrayList<>();
+                            Set<Long> gray = new HashSet<>();
+                            return reads.each(page, limit, ReadLevel.atLeast(found.revision), each -> {
+                                        StoredRelease stored = StoredRelease.decode(each);
+                                        releases.add(keep.apply(stored.release()));
+                                        if (stored.gray())
+                                            gray.add(stored.release().number());
+                                    })
+                                    .thenApply(read -> {
+                                        Collections.reverse(releases);
+                                        Map<Long, String> rules = new HashMap<>();
+                                        for (GrayRule rule : pointer.gray())
+                                            rules.putIfAbsent(rule.release(), rule.name());
+                                        return new History<>(
+                                                releases,
+                                                gray,
+                                                rules,
+                                                pointer.stable(),
+                                                start > 1 ? start : 0,
+                                                found.revision);
+                                    });
+                        },
+                        writes.workers());
     }
 
     /** The environments that have, or had, files and of which the caller may see any. */

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The few shapes of reads and transactions that domain services are made of. Callable from any thread. */
 public final class Reads {
     // The store takes at most 128 operations in one transaction.
     private static final int BATCH = 64;
+    private static final int LARGE_VALUES = 8;
 
     private final Keyspace keyspace;
 
@@ -41,6 +43,21 @@ public final class Reads {
         return keyspace.read(range, level).thenApply(result -> {
             OperationResult.Range read = (OperationResult.Range) present(result);
             return new Found(read.keyValues(), result.revision());
+        });
+    }
+
+    /**
+     * Hands over the first {@code limit} keys of a range in their order, and holds few at a time: for values that may be large.
+     * Not at one revision.
+     */
+    public CompletableFuture<Void> each(KeyRange range, int limit, ReadLevel level, Consumer<KeyValue> take) {
+        Operation.Range piece = Operation.Range.of(range).withLimit(Math.min(limit, LARGE_VALUES));
+        return found(piece, level).thenCompose(read -> {
+            read.keyValues.forEach(take);
+            if (limit <= LARGE_VALUES || read.keyValues.size() < LARGE_VALUES)
+                return CompletableFuture.completedFuture(null);
+            Bytes next = read.keyValues.get(LARGE_VALUES - 1).key().concat(Bytes.wrap(new byte[1]));
+            return each(new KeyRange(next, range.end()), limit - LARGE_VALUES, ReadLevel.atLeast(read.revision), take);
         });
     }
 

@@ -40,7 +40,7 @@ public final class RolloutRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.post(ALL, Permission.PUBLISH, "startRollout", this::start)
-                .body(4 << 20)
+                .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .query("wait", "answer when it has ended, at the latest after so many seconds, at most 30")
                 .summary(

@@ -32,6 +32,9 @@ public final class Timeline {
     /** Releases that are read of a file at once. */
     private static final int RELEASES = 21;
 
+    /** How much text of a file is compared for one page, in bytes; the rest is left to the next. */
+    private static final int COMPARED_BYTES = 2 << 20;
+
     private final Files files;
     private final Changes changes;
     private final Rollouts rollouts;
@@ -91,18 +94,30 @@ public final class Timeline {
     private record Releases(List<Entry> entries, long completeMillis) {}
 
     private CompletableFuture<Releases> releases(Principal caller, Coordinate file, long before, long beforeMillis) {
-        return files.history(caller, file, before, RELEASES, ReadLevel.LINEARIZABLE)
+        return files.history(caller, file, before, RELEASES, ReadLevel.LINEARIZABLE, whole -> whole)
                 .thenCompose(history -> {
                     List<Release> read = history.releases();
                     boolean more = history.before() > 0;
                     // The oldest is only there to compare the next one with.
-                    List<Release> shown = more ? read.subList(0, read.size() - 1) : read;
-                    long oldest = more ? shown.get(shown.size() - 1).timeMillis() : 0;
-                    if (more && oldest >= beforeMillis)
+                    List<Release> known = more ? read.subList(0, read.size() - 1) : read;
+                    List<Release> wanted = known.stream()
+                            .dropWhile(each -> each.timeMillis() >= beforeMillis)
+                            .toList();
+                    if (more && wanted.isEmpty())
                         return releases(
-                                caller, file, shown.get(shown.size() - 1).number(), beforeMillis);
+                                caller, file, known.get(known.size() - 1).number(), beforeMillis);
+                    List<Release> shown = ofOnePage(wanted);
+                    boolean whole = !more && shown.size() == wanted.size();
+                    long oldest = whole ? 0 : shown.get(shown.size() - 1).timeMillis();
                     return CompletableFuture.completedFuture(new Releases(entries(caller, file, read, shown), oldest));
                 });
+    }
+
+    private static List<Release> ofOnePage(List<Release> releases) {
+        int count = 0;
+        for (long bytes = 0; count < releases.size() && bytes < COMPARED_BYTES; count++)
+            bytes += releases.get(count).text().size();
+        return releases.subList(0, count);
     }
 
     private List<Entry> entries(Principal caller, Coordinate file, List<Release> read, List<Release> shown) {

@@ -240,7 +240,7 @@ final class ServicesTest {
         matrix.row("Files.opened/3", Set.of(Verb.READ_SECRET), by -> files.opened(by, FILE, "a"));
         matrix.row("Files.keys/3", Set.of(Verb.READ), by -> files.keys(by, FILE, TEXT));
         matrix.row("Files.difference/5", Set.of(Verb.READ), by -> files.difference(by, FILE, 0, 0, NOW));
-        matrix.row("Files.history/5", Set.of(Verb.READ), by -> files.history(by, FILE, 0, 10, NOW));
+        matrix.row("Files.history/6", Set.of(Verb.READ), by -> files.history(by, FILE, 0, 10, NOW, whole -> whole));
         matrix.row("Files.check/4", Set.of(Verb.EDIT), by -> files.check(by, FILE, TEXT, 0));
         matrix.row("Files.list/5", Permission.KNOWN, by -> files.list(by, "prod", null, 10, NOW));
         matrix.row("Files.list/4", Permission.KNOWN, by -> files.list(by, "prod", "orders", NOW));

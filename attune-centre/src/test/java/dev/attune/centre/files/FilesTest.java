@@ -186,9 +186,9 @@ final class FilesTest {
         List<Long> seen = new ArrayList<>();
         long before = 0;
         do {
-            History page =
-                    files.history(ADA, FILE, before, 3, ReadLevel.LINEARIZABLE).join();
-            page.releases().forEach(release -> seen.add(release.number()));
+            History<Long> page = files.history(ADA, FILE, before, 3, ReadLevel.LINEARIZABLE, Release::number)
+                    .join();
+            seen.addAll(page.releases());
             before = page.before();
         } while (before > 0);
 
@@ -311,8 +311,8 @@ final class FilesTest {
 
         void check(Coordinate file, String about) {
             if (texts.isEmpty()) return;
-            History history =
-                    files.history(ADA, file, 0, 100, ReadLevel.LINEARIZABLE).join();
+            History<Release> history = files.history(ADA, file, 0, 100, ReadLevel.LINEARIZABLE, whole -> whole)
+                    .join();
             assertThat(history.current()).as(about).isEqualTo(current);
             int newest = texts.size();
             assertThat(history.releases()).as(about).hasSize(Math.min(100, newest));

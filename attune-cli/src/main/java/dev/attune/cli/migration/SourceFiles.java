@@ -1,5 +1,6 @@
 package dev.attune.cli.migration;
 
+import dev.attune.model.config.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -24,7 +25,7 @@ import java.util.zip.ZipFile;
  */
 final class SourceFiles {
     /** Largest file, in bytes. */
-    static final int FILE_BYTES_MAX = 1 << 20;
+    static final int FILE_BYTES_MAX = Release.TEXT_BYTES_MAX;
 
     private static final int FILES_MAX = 10_000;
     private static final long BYTES_MAX = 100 << 20;

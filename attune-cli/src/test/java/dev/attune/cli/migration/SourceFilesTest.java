@@ -60,7 +60,7 @@ final class SourceFilesTest {
 
     @Test
     void fileThatGrows_isRefusedBeforeItFillsMemory() throws Exception {
-        Path zip = Sources.zip(folder, Map.of("orders/eu/app.yaml", "x".repeat(2 << 20)));
+        Path zip = Sources.zip(folder, Map.of("orders/eu/app.yaml", "x".repeat(3 << 20)));
 
         assertThatThrownBy(() -> SourceSystem.ATTUNE.read(ImportOptions.of("prod"), zip))
                 .hasMessageContaining("too large");

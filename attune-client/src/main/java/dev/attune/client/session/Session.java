@@ -79,14 +79,7 @@ public final class Session implements AutoCloseable {
             call.failed(ErrorCode.OVERLOADED, "too many calls are unanswered: " + options.inFlightMax());
             return call;
         }
-        if (call.bytes.length > SessionProtocol.CLIENT_FRAME_BYTES_MAX) {
-            if (calls.take(call))
-                call.failed(
-                        ErrorCode.TOO_LARGE,
-                        "request: " + call.bytes.length + " bytes (expected: <= "
-                                + SessionProtocol.CLIENT_FRAME_BYTES_MAX + ")");
-            return call;
-        }
+        if (isRefused(call, SessionProtocol.CLIENT_FRAME_BYTES_MAX)) return call;
         if (!move.holds(call)) send(call);
         wake.run();
         return call;
@@ -97,7 +90,17 @@ public final class Session implements AutoCloseable {
         if (current != null && current.isReady() && call.sentOn == null && !call.isDone()) sendOn(current, call);
     }
 
-    private static void sendOn(Link current, Call<?> call) {
+    private boolean isRefused(Call<?> call, int bytesMax) {
+        if (call.bytes.length <= bytesMax) return false;
+        if (calls.take(call))
+            call.failed(
+                    call.maybeDone ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.TOO_LARGE,
+                    "request: " + call.bytes.length + " bytes (expected: <= " + bytesMax + ")");
+        return true;
+    }
+
+    private void sendOn(Link current, Call<?> call) {
+        if (!current.isAsWritten() && isRefused(call, SessionProtocol.EARLIER_CLIENT_FRAME_BYTES_MAX)) return;
         call.waitsForRetry = false;
         call.sentOn = current;
         current.send(call.bytes);

@@ -36,8 +36,8 @@ public record Change(
     /** Most files of one change. */
     public static final int FILES_MAX = 40;
 
-    /** Largest sum of its texts, in bytes. */
-    public static final int BYTES_MAX = 1 << 20;
+    /** Largest sum of its texts, in bytes: with what is written beside them they fit into one entry of the log. */
+    public static final int BYTES_MAX = 3 << 20;
 
     private static final String FOLDER = "change/";
     private static final String TEXTS = "change-text/";

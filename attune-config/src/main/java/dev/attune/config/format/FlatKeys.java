@@ -8,13 +8,15 @@ import java.util.Map;
  * paths) cannot grow into a large map.
  */
 final class FlatKeys {
-    private static final int KEYS_MAX = 10_000;
+    private static final int KEYS_MAX = 50_000;
     private static final int KEY_LENGTH_MAX = 1024;
+    private static final int KEY_CHARACTERS_MAX = 10 << 20;
     private static final int VALUE_CHARACTERS_MAX = 8 << 20;
 
     /** What all documents of a file hold together. */
     static final class Size {
         private int keys;
+        private long keyCharacters;
         private long valueCharacters;
     }
 
@@ -46,12 +48,18 @@ final class FlatKeys {
     void put(String key, String value, Place place) {
         if (key.length() > KEY_LENGTH_MAX)
             throw place.invalid("key: " + key.length() + " characters (expected: <= " + KEY_LENGTH_MAX + ")");
-        if (!keys.containsKey(key) && ++size.keys > KEYS_MAX)
-            throw place.invalid("keys: more than " + KEYS_MAX + " in one file");
+        if (!keys.containsKey(key)) count(key, place);
         size.valueCharacters += value.length();
         if (size.valueCharacters > VALUE_CHARACTERS_MAX)
             throw place.invalid("values: more than " + VALUE_CHARACTERS_MAX + " characters in one file");
         keys.put(key, value);
+    }
+
+    private void count(String key, Place place) {
+        if (++size.keys > KEYS_MAX) throw place.invalid("keys: more than " + KEYS_MAX + " in one file");
+        size.keyCharacters += key.length();
+        if (size.keyCharacters > KEY_CHARACTERS_MAX)
+            throw place.invalid("keys: more than " + KEY_CHARACTERS_MAX + " characters in one file");
     }
 
     /** The path of {@code name} below {@code parent}; a name that begins with a bracket takes no dot, as in Spring. */

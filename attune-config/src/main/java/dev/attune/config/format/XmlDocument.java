@@ -17,7 +17,7 @@ import javax.xml.stream.XMLStreamReader;
  * names below the root, joined by dots; an attribute is {@code element@name}; siblings of one name are a list.
  */
 final class XmlDocument {
-    private static final int ELEMENTS_MAX = 20_000;
+    private static final int ELEMENTS_MAX = 200_000;
 
     private XmlDocument() {}
 

@@ -38,7 +38,7 @@ final class YamlDocument {
 
     private final FlatKeys keys;
     // Bounds the work of aliases of aliases, which FlatKeys alone would only see at the leaves.
-    private int visitsLeft = 200_000;
+    private int visitsLeft = 1_000_000;
     // Where the text names what is read now, when an alias leads to another place; else null.
     private @Nullable Place alias;
 

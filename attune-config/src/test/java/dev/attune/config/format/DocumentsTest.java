@@ -7,6 +7,8 @@ import dev.attune.model.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,7 +160,7 @@ final class DocumentsTest {
                 "deep.json",
                 "[".repeat(100_000),
                 "many.json",
-                "{\"a\":[" + "1,".repeat(20_000) + "1]}",
+                "{\"a\":[" + "1,".repeat(50_000) + "1]}",
                 "tags.yaml",
                 "!!javax.script.ScriptEngineManager [!!java.net.URL [\"http://localhost\"]] : x",
                 "long.properties",
@@ -218,6 +220,34 @@ final class DocumentsTest {
 
     private static InvalidDocumentException refusal(String file, String text) {
         return catchThrowableOfType(InvalidDocumentException.class, () -> Documents.keys(file, Bytes.utf8(text)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a.properties | '' | sN.key=value | ''",
+                "a.yaml | '' | sN: {key: value} | ''",
+                "a.toml | '' | sN = {key = \"value\"} | ''",
+                "a.json | { | \"sN\": {\"key\": \"value\"}, | \"last\": 1}",
+                "a.xml | <r> | <sN><key>value</key></sN> | </r>",
+            })
+    void asManyKeysAsAFileMayHave_areReadInEveryFormat(String file, String head, String line, String end) {
+        String text = IntStream.range(1, 50_000)
+                .mapToObj(i -> line.replace("N", Integer.toString(i)))
+                .collect(Collectors.joining("\n", head, end));
+
+        assertThat(Documents.keys(file, Bytes.utf8(text))).containsEntry("s49999.key", "value");
+    }
+
+    @Test
+    void manyKeysBelowALongName_areRefusedByWhatTheyWouldTakeTogether() {
+        String below = "{\"" + "k".repeat(1_000) + "\":[";
+
+        assertThat(Documents.keys("a.json", Bytes.utf8(below + "1,".repeat(9_999) + "1]}")))
+                .hasSize(10_000);
+        assertThat(refusal("a.json", below + "1,".repeat(20_000) + "1]}"))
+                .hasMessageContaining("keys: more than 10485760 characters");
     }
 
     @Test

@@ -108,6 +108,9 @@ final class ApolloClientIT {
             for (ClientProgram each : clients) each.await("changed greeting=hello again", LONG);
             centre.release("orders", "limits.yaml", "pool: 6\n");
             for (ClientProgram each : clients) each.await("limits changed pool: 6", LONG);
+            String largest = "greeting=" + "x".repeat((2 << 20) - 9);
+            centre.release("orders", "application.properties", largest);
+            for (ClientProgram each : clients) each.await("changed " + largest + "\n", LONG);
             assertThat(centre.instances("orders")).contains("apollo:", "application.properties", "limits.yaml");
 
             centre.nodes().get(0).kill();

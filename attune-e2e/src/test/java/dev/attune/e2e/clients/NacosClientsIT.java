@@ -76,6 +76,8 @@ final class NacosClientsIT {
             all("cas FILE " + md5("a=2") + " a=3", "swapped true");
             clients.put("1.4.8", oldest);
 
+            String largest = "a=" + "%".repeat((2 << 20) - 2);
+            all("publish FILE " + largest, "pushed " + largest);
             // Whichever of the two a client has chosen, it loses it once.
             for (ServerProcess each : served) {
                 each.kill();

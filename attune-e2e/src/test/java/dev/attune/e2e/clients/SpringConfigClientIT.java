@@ -72,11 +72,14 @@ final class SpringConfigClientIT {
             }
 
             centre.nodes().get(0).kill();
-            centre.release("orders", "orders-prod.properties", "pool.size=8\n");
+            String largest = "long=" + "x".repeat((2 << 20) - 17);
+            centre.release("orders", "orders-prod.properties", "pool.size=8\n" + largest);
             for (ClientProgram each : clients) each.say("refresh");
             for (ClientProgram each : clients) each.await("pool.size", LONG);
             for (ClientProgram each : clients) each.say("pool.size");
             for (ClientProgram each : clients) each.await("pool.size=8", LONG);
+            for (ClientProgram each : clients) each.say("long");
+            for (ClientProgram each : clients) each.await(largest + "\n", LONG);
 
             start("4.3.0", "3.5.16", "http://user:wrong@" + centre.facades().get(1))
                     .await("401", LONG);

@@ -3,12 +3,16 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Bound;
 import dev.attune.client.config.Config;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -113,6 +117,67 @@ final class FilesIT {
         assertThat(centre.everywhere("get", address)).isEqualTo(plain(edited));
     }
 
+    @Test
+    void largestFile_goesEveryWayThatASmallOneGoes() throws Exception {
+        String address = "large/orders/app.properties";
+        centre.ok(largest("first"), "put", address);
+        assertThat(centre.everywhere("get", address).equals(largest("first"))).isTrue();
+        try (AttuneClient client = centre.client();
+                Config config = client.config(InstanceSpec.of("i1", "large", "orders"))) {
+            assertThat(config.getString("key49999", "")).startsWith("first");
+
+            Path local = Files.writeString(centre.directory().resolve("large.properties"), largest("again"));
+            String change =
+                    centre.ok("", "change", "create", "large", "--put", "orders/app.properties=" + local, "-o", "json");
+            String id = new ObjectMapper().readTree(change).path("id").asText();
+            centre.ok("", "change", "submit", "large", id);
+            assertThat(centre.ok("", "change", "release", "large", id, "--strategy", "atomic", "--wait"))
+                    .contains("COMMITTED");
+            assertThat(config.getString("key49999", "")).startsWith("again");
+
+            client.files()
+                    .publish(
+                            new Coordinate("large", "orders", "dc1", "app.properties"),
+                            Bytes.utf8(largest("third")),
+                            "")
+                    .join();
+        }
+        centre.ok("", "set", address, "key7", "short");
+        centre.ok("", "rollback", address, "1");
+        assertThat(timelinePages("large"))
+                .hasSizeGreaterThan(2)
+                .flatMap(page -> page)
+                .containsExactly("default 4", "default 3", "dc1 1", "default 2", "default 1");
+        centre.ok("", "export", "large", "large.zip");
+        centre.ok("", "import-env", "large-copy", "large.zip");
+        assertThat(centre.ok("", "get", "large-copy/orders/app.properties").equals(largest("first")))
+                .isTrue();
+        assertThat(centre.ok("", "get", "large-copy/orders/dc1/app.properties").equals(largest("third")))
+                .isTrue();
+    }
+
+    /** The releases on each page, by cluster and number. */
+    private List<List<String>> timelinePages(String environment) throws Exception {
+        List<List<String>> pages = new ArrayList<>();
+        String query = "";
+        while (true) {
+            JsonNode page = centre.json("GET", "/api/v1/envs/" + environment + "/apps/orders/timeline" + query, "");
+            List<String> releases = new ArrayList<>();
+            for (JsonNode each : page.path("entries"))
+                releases.add(each.path("cluster").asText() + " " + each.path("release"));
+            pages.add(releases);
+            if (page.path("before").isNull()) return pages;
+            query = "?before=" + page.path("before").asText();
+        }
+    }
+
+    /** As many keys and bytes as a file may have, with characters that JSON has to escape. */
+    private static String largest(String word) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < 50_000; i++) text.append("key" + i + "=" + word + "\"".repeat(25) + "\n");
+        return text + "#".repeat((2 << 20) - text.length());
+    }
+
     private static String plain(String escaped) {
         return escaped.replace("\\\\", "\\").replace("\\n", "\n");
     }
@@ -125,7 +190,7 @@ final class FilesIT {
         long begun = System.nanoTime();
         for (int node = 0; node < 3; node++) {
             assertThat(centre.refused(laughs.toString(), "put", "evil/orders/a.yaml"))
-                    .contains("keys: more than 10000");
+                    .contains("keys: more than 50000");
             assertThat(centre.refused("[".repeat(5_000), "put", "evil/orders/a.json"))
                     .contains("line 1");
             assertThat(centre.refused("a: 1\na: 2\n", "put", "evil/orders/a.yaml"))
@@ -134,7 +199,7 @@ final class FilesIT {
                     .containsIgnoringCase("duplicate");
             assertThat(centre.refused("<!DOCTYPE r [<!ENTITY e \"e\">]><r>&e;</r>", "put", "evil/orders/a.xml"))
                     .contains("document type");
-            assertThat(centre.refused("x".repeat((512 << 10) + 1), "put", "evil/orders/a.txt"))
+            assertThat(centre.refused("x".repeat((2 << 20) + 1), "put", "evil/orders/a.txt"))
                     .contains("too large");
         }
         assertThat((System.nanoTime() - begun) / 1_000_000_000).isLessThan(60);

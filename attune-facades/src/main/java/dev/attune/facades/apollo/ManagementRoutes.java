@@ -89,7 +89,7 @@ final class ManagementRoutes implements Routes {
                 "",
                 Map.of(),
                 List.of(),
-                Route.BODY_BYTES_MAX,
+                Route.BODY_BYTES_CAP,
                 handler);
     }
 

@@ -8,6 +8,8 @@ import dev.attune.centre.files.Files;
 import dev.attune.centre.http.Json;
 import dev.attune.centre.http.Reply;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
 final class ConfigSearch {
     private static final int PAGE_SIZE = 10;
     private static final int PAGE_SIZE_MAX = 500;
+    private static final int PAGE_CHARACTERS_MAX = 24 << 20;
 
     private final Files files;
     private final Configs configs;
@@ -68,13 +71,26 @@ final class ConfigSearch {
         page.put("pagesAvailable", (found.size() + size - 1) / size);
         ArrayNode items = page.putArray("pageItems");
         long from = Math.min((long) (number - 1) * size, found.size());
-        CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
+        CompletableFuture<Integer> read = CompletableFuture.completedFuture(0);
         for (Coordinate file : found.subList((int) from, (int) Math.min(from + size, found.size()))) {
             ConfigKey key = configs.places().key(file);
-            read = read.thenCompose(done -> configs.read(caller, key, Client.ANYBODY))
-                    .thenAccept(config -> config.ifPresent(each -> items.add(json(key, each))));
+            read = read.thenCompose(characters -> configs.read(caller, key, Client.ANYBODY)
+                    .thenApply(config -> config.map(each -> add(items, characters, key, each))
+                            .orElse(characters)));
         }
         return read.thenApply(done -> Reply.json(200, page));
+    }
+
+    /** Returns how many characters the contents of the page have with this one. */
+    private static int add(ArrayNode items, int before, ConfigKey key, Config config) {
+        int characters = before + config.content().length();
+        if (characters > PAGE_CHARACTERS_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "pageSize: the contents of this page have more than " + PAGE_CHARACTERS_MAX
+                            + " characters (expected: a smaller page)");
+        items.add(json(key, config));
+        return characters;
     }
 
     /** Everything about a configuration. */

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.centre.auth.Permission;
 import dev.attune.centre.auth.Principal;
 import dev.attune.centre.files.Files;
-import dev.attune.centre.files.History;
 import dev.attune.centre.http.Json;
 import dev.attune.centre.http.Reply;
 import dev.attune.centre.http.Request;
@@ -16,6 +15,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** What Nacos' tools ask beside configurations: namespaces, history, and whether the server is ready. */
@@ -84,36 +84,35 @@ final class ConsoleRoutes implements Routes {
 
     private CompletableFuture<Reply> history(Principal caller, ConfigKey key, int number, int size) {
         Coordinate file = places.file(key);
-        return Configs.found(() -> files.history(caller, file, 0, 1, ReadLevel.LINEARIZABLE))
+        return Configs.found(() -> files.history(caller, file, 0, 1, ReadLevel.LINEARIZABLE, Release::number))
                 .thenCompose(newest -> {
                     // Releases are numbered without gaps, so the newest says how many there are.
-                    long count =
-                            newest.map(each -> each.releases().get(0).number()).orElse(0L);
+                    long count = newest.map(each -> each.releases().get(0)).orElse(0L);
                     long before = count - (long) (number - 1) * size + 1;
-                    if (before <= 1) return CompletableFuture.completedFuture(page(key, count, number, size, null));
-                    return files.history(caller, file, before, size, ReadLevel.LINEARIZABLE)
-                            .thenApply(found -> page(key, count, number, size, found));
+                    if (before <= 1) return CompletableFuture.completedFuture(page(count, number, size, List.of()));
+                    return files.history(caller, file, before, size, ReadLevel.LINEARIZABLE, each -> item(key, each))
+                            .thenApply(found -> page(count, number, size, found.releases()));
                 });
     }
 
-    private static Reply page(
-            ConfigKey key, long count, int number, int size, @org.jspecify.annotations.Nullable History found) {
+    private static Reply page(long count, int number, int size, List<ObjectNode> items) {
         ObjectNode page = Json.object()
                 .put("totalCount", count)
                 .put("pageNumber", number)
                 .put("pagesAvailable", (count + size - 1) / size);
-        ArrayNode items = page.putArray("pageItems");
-        if (found != null)
-            for (Release each : found.releases())
-                items.addObject()
-                        .put("id", Long.toString(each.number()))
-                        .put("dataId", key.dataId())
-                        .put("group", key.group())
-                        .put("tenant", key.tenant())
-                        .put("md5", each.md5())
-                        .put("srcUser", each.author())
-                        .put("opType", each.parent() == 0 ? "I" : "U")
-                        .put("lastModifiedTime", each.timeMillis());
+        page.putArray("pageItems").addAll(items);
         return Reply.json(200, page);
+    }
+
+    private static ObjectNode item(ConfigKey key, Release each) {
+        return Json.object()
+                .put("id", Long.toString(each.number()))
+                .put("dataId", key.dataId())
+                .put("group", key.group())
+                .put("tenant", key.tenant())
+                .put("md5", each.md5())
+                .put("srcUser", each.author())
+                .put("opType", each.parent() == 0 ? "I" : "U")
+                .put("lastModifiedTime", each.timeMillis());
     }
 }

@@ -175,6 +175,15 @@ final class NacosHttpTest {
     }
 
     @Test
+    void pageOfLargeFiles_isRefusedBeforeItFillsMemory() throws Exception {
+        for (int i = 0; i < 13; i++) publish(i + ".txt", "x".repeat(2 << 20));
+        String page = CONFIGS + "?accessToken=admin&search=blur&dataId=*.txt&group=&pageNo=";
+
+        assertThat(nacos.call("GET", page + "1&pageSize=13", "")).contains("expected: a smaller page");
+        assertThat(nacos.call("GET", page + "13&pageSize=1", "")).contains("\"dataId\":\"9.txt\"");
+    }
+
+    @Test
     void toolsFindConfigurations_byNameAndPage() throws Exception {
         for (String each : new String[] {"a.yaml", "b.yaml", "c.json"}) publish(each, "{}");
 

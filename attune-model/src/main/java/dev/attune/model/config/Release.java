@@ -26,6 +26,9 @@ public record Release(
         String sha256,
         String md5,
         Bytes text) {
+    /** Largest text that is released, in bytes. */
+    public static final int TEXT_BYTES_MAX = 2 << 20;
+
     /** Longest message, in characters. */
     public static final int MESSAGE_LENGTH_MAX = 4096;
 

@@ -11,8 +11,11 @@ public final class SessionProtocol {
     /** The same of members that also take subscriptions as written; offered beside the first. */
     public static final String SUBPROTOCOL_AS_WRITTEN = "attune.v1.written";
 
-    /** No frame from a client is larger, so a value of 512 KiB and a transaction of some of them fit. */
-    public static final int CLIENT_FRAME_BYTES_MAX = 2 * 1024 * 1024;
+    /** No frame from a client is larger, so the largest file fits. */
+    public static final int CLIENT_FRAME_BYTES_MAX = 3 * 1024 * 1024;
+
+    /** The same for members without {@link #SUBPROTOCOL_AS_WRITTEN}, which end the session at a larger frame. */
+    public static final int EARLIER_CLIENT_FRAME_BYTES_MAX = 2 * 1024 * 1024;
 
     /** No message from a client is larger. */
     public static final int CLIENT_MESSAGE_BYTES_MAX = 4 * 1024 * 1024;

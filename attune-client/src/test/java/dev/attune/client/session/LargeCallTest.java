@@ -1,0 +1,57 @@
+package dev.attune.client.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.attune.client.kv.KvClient;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A member ends the session at a frame that is too large for it, and with it the calls of everybody else. */
+final class LargeCallTest {
+    private final Members members = new Members();
+    private final Session session =
+            new Session(SessionOptions.of(List.of(URI.create("ws://a:1/s"))), members, () -> 1, () -> 0);
+    private final KvClient keys =
+            new KvClient(session, new RequestIds(1), Runnable::run, () -> 1, Duration.ofSeconds(10));
+
+    @BeforeEach
+    void connect() {
+        session.tick();
+    }
+
+    @Test
+    void memberOfTheEarlierRelease_isNotSentWhatItWouldEndTheSessionFor() {
+        var large = keys.put(Bytes.utf8("key"), Bytes.wrap(new byte[2 << 20]));
+        keys.put(Bytes.utf8("key"), Bytes.EMPTY);
+
+        members.greet();
+
+        assertThat(members.sent).containsExactly("a2");
+        assertThat(refusal(large)).isEqualTo(ErrorCode.TOO_LARGE);
+    }
+
+    @Test
+    void memberOfThisRelease_isSentTheSizeOfTheLargestFile_andNotMuchMore() {
+        members.open.get(0).receiver().takesAsWritten();
+        members.greet();
+
+        keys.put(Bytes.utf8("key"), Bytes.wrap(new byte[2 << 20]));
+        var larger = keys.put(Bytes.utf8("key"), Bytes.wrap(new byte[3 << 20]));
+
+        assertThat(members.sent).containsExactly("a1");
+        assertThat(refusal(larger)).isEqualTo(ErrorCode.TOO_LARGE);
+    }
+
+    private static ErrorCode refusal(CompletableFuture<?> call) {
+        assertThat(call).isCompletedExceptionally();
+        return ((AttuneException) catchThrowable(call::join).getCause()).code();
+    }
+}

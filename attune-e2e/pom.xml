@@ -128,7 +128,8 @@
                   <excludes>
                     <exclude>**/tuning/*IT.java</exclude><exclude>**/guarded/*IT.java</exclude>
                     <exclude>**/clients/*IT.java</exclude><exclude>**/rollout/*IT.java</exclude>
-                    <exclude>**/differential/*IT.java</exclude>
+                    <exclude>**/differential/*IT.java</exclude><exclude>**/domain/*IT.java</exclude>
+                    <exclude>**/manual/*IT.java</exclude>
                   </excludes>
                 </configuration>
               </execution>
@@ -139,7 +140,8 @@
                   <includes>
                     <include>**/tuning/*IT.java</include><include>**/guarded/*IT.java</include>
                     <include>**/clients/*IT.java</include><include>**/rollout/*IT.java</include>
-                    <include>**/differential/*IT.java</include>
+                    <include>**/differential/*IT.java</include><include>**/domain/*IT.java</include>
+                    <include>**/manual/*IT.java</include>
                   </includes>
                   <forkCount>2</forkCount>
                 </configuration>

@@ -47,14 +47,17 @@ public final class ListedInstance {
 
     /** It was given what an update has of this file, and keeps what it has of others. */
     public synchronized void given(String file, ConfigUpdate update) {
-        List<FileContent> found =
-                update.files().stream().filter(each -> each.file().equals(file)).toList();
-        boolean removed =
-                found.isEmpty() && (update.complete() || update.removed().contains(file));
-        ConfigUpdate one = new ConfigUpdate(update.revision(), false, found, removed ? List.of(file) : List.of());
+        ConfigUpdate one = only(file, update);
         given.put(file, one);
         if (files.contains(file)) entry.offered(one);
         else asks(Set.of(file));
+    }
+
+    private static ConfigUpdate only(String file, ConfigUpdate update) {
+        for (FileContent each : update.files())
+            if (each.file().equals(file)) return new ConfigUpdate(update.revision(), false, List.of(each), List.of());
+        boolean removed = update.complete() || update.removed().contains(file);
+        return new ConfigUpdate(update.revision(), false, List.of(), removed ? List.of(file) : List.of());
     }
 
     public synchronized void left() {

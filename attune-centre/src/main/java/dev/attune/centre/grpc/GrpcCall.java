@@ -34,12 +34,19 @@ public final class GrpcCall {
     private final HttpServerRequest raw;
     private final Principal principal;
     private final Function<Throwable, Map<String, String>> failures;
+    private final Runnable hurry;
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicBoolean spoke = new AtomicBoolean();
     private volatile Runnable onRoom = () -> {};
 
-    GrpcCall(HttpServerRequest raw, Principal principal, Function<Throwable, Map<String, String>> failures) {
+    /** @param hurry is told of a message that has none before it, which may go out at once */
+    GrpcCall(
+            HttpServerRequest raw,
+            Principal principal,
+            Function<Throwable, Map<String, String>> failures,
+            Runnable hurry) {
+        this.hurry = hurry;
         this.raw = raw;
         this.principal = principal;
         this.failures = failures;
@@ -81,12 +88,13 @@ public final class GrpcCall {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        waiting.addAndGet(framed.length);
+        boolean alone = waiting.getAndAdd(framed.length) == 0;
         spoke.set(true);
         raw.response().write(Buffer.buffer(framed)).onComplete(done -> {
             long left = waiting.addAndGet(-framed.length);
             if (left < WAITING_BYTES_MAX / 2) onRoom.run();
         });
+        if (alone) hurry.run();
     }
 
     /** Whether anything was sent since this was asked last. */

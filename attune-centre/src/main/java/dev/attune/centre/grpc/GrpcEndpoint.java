@@ -6,6 +6,7 @@ import dev.attune.centre.http.LiveStreams;
 import dev.attune.centre.http.Pace;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.Vertx;
@@ -89,15 +90,18 @@ public final class GrpcEndpoint implements GuestProtocol {
             return;
         }
         caller.require(method.permission());
-        gatherWrites(raw.connection());
-        new Exchange(raw, method, new GrpcCall(raw, caller, failures)).start();
+        ChannelHandlerContext gathered = gatherWrites(raw.connection());
+        // A stream's message has no trailers to wait for, and would wait for those of all other streams of the loop.
+        Runnable hurry = method.streams() ? gathered::flush : () -> {};
+        new Exchange(raw, method, new GrpcCall(raw, caller, failures, hurry)).start();
     }
 
     /** Otherwise head, message and trailers of each answer are packets of their own, for each of which the client wakes. */
-    private static void gatherWrites(HttpConnection connection) {
+    private static ChannelHandlerContext gatherWrites(HttpConnection connection) {
         ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
         if (pipeline.get(FlushConsolidationHandler.class) == null)
             pipeline.addFirst(new FlushConsolidationHandler(WRITES_GATHERED_MAX, true));
+        return pipeline.context(FlushConsolidationHandler.class);
     }
 
     /** One call under way; everything here happens on its connection's loop. */

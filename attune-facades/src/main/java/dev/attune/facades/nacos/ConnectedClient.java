@@ -49,11 +49,11 @@ final class ConnectedClient implements GrpcMethod.Inbound {
     private final Map<ConfigKey, Push> unconfirmed = new LinkedHashMap<>();
     private final Map<InstanceSpec, ListedInstance> listed = new HashMap<>();
     private final Map<String, Runnable> rights = new HashMap<>();
-    private long pushes;
+
     private boolean over;
 
     /** A change that the client was told of, and has not confirmed. */
-    private record Push(String id, int times) {}
+    private record Push(Notices.Notice notice, int times) {}
 
     ConnectedClient(
             GrpcCall call,
@@ -157,39 +157,30 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         }
     }
 
-    private synchronized void push(ConfigKey key, int times) {
+    private synchronized void push(Notices.Notice notice, int times) {
         if (over) return;
-        String id = Long.toString(++pushes);
-        unconfirmed.put(key, new Push(id, times));
+        unconfirmed.put(notice.key(), new Push(notice, times));
         // One that takes nothing is given up when it has not confirmed for long.
-        if (!call.hasRoom()) return;
-        call.send(Message.write(
-                "ConfigChangeNotifyRequest",
-                Json.object()
-                        .put("requestId", id)
-                        .put("dataId", key.dataId())
-                        .put("group", key.group())
-                        .put("tenant", key.tenant())
-                        .put("module", "config")));
+        if (call.hasRoom()) call.send(notice.message());
     }
 
     private synchronized void confirmed(String id) {
-        unconfirmed.values().removeIf(each -> each.id.equals(id));
+        unconfirmed.values().removeIf(each -> each.notice.id().equals(id));
     }
 
     /** Tells again what was not confirmed. */
     @Override
     public void quiet() {
-        Map<ConfigKey, Push> late;
+        List<Push> late;
         synchronized (this) {
-            late = Map.copyOf(unconfirmed);
+            late = List.copyOf(unconfirmed.values());
         }
-        for (Map.Entry<ConfigKey, Push> each : late.entrySet()) {
-            if (each.getValue().times == PUSHES_MAX) {
+        for (Push each : late) {
+            if (each.times == PUSHES_MAX) {
                 call.fail(new AttuneException(ErrorCode.UNAVAILABLE, "A change was not confirmed."));
                 return;
             }
-            push(each.getKey(), each.getValue().times + 1);
+            push(each.notice, each.times + 1);
         }
     }
 
@@ -238,7 +229,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
             } catch (AttuneException e) {
                 // What the caller may not see looks as if it did not exist.
                 if (e.code() != ErrorCode.NOT_FOUND) throw e;
-                serves(Config.NOTHING);
+                serves(Config.NOTHING, 0);
             }
         }
 
@@ -255,17 +246,17 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         @Override
         public void serves(Optional<Config> config, ConfigUpdate update) {
             entry.given(file, update);
-            serves(config.map(Config::md5).orElse(Config.NOTHING));
+            serves(config.map(Config::md5).orElse(Config.NOTHING), update.revision());
         }
 
-        private void serves(String md5) {
+        private void serves(String md5, long revision) {
             boolean changed;
             synchronized (this) {
                 served = md5;
                 changed = answered && !md5.equals(has);
             }
             known.complete(null);
-            if (changed) push(key, 1);
+            if (changed) push(listening.notices().of(key, revision), 1);
         }
 
         @Override

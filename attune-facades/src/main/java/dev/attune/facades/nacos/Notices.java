@@ -1,0 +1,32 @@
+package dev.attune.facades.nacos;
+
+import dev.attune.centre.http.Json;
+import dev.attune.facades.nacos.wire.Payload;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** What clients are pushed when a configuration has changed; made once for a fleet that is told in a row. Safe for all threads. */
+final class Notices {
+    private final AtomicLong ids = new AtomicLong();
+    private volatile @Nullable Notice last;
+
+    /** @param id by which a client confirms it; no notice of another configuration or revision has the same */
+    record Notice(ConfigKey key, long revision, String id, Payload message) {}
+
+    Notice of(ConfigKey key, long revision) {
+        Notice known = last;
+        if (known != null && known.revision == revision && known.key.equals(key)) return known;
+        String id = Long.toString(ids.incrementAndGet());
+        Payload message = Message.write(
+                "ConfigChangeNotifyRequest",
+                Json.object()
+                        .put("requestId", id)
+                        .put("dataId", key.dataId())
+                        .put("group", key.group())
+                        .put("tenant", key.tenant())
+                        .put("module", "config"));
+        Notice made = new Notice(key, revision, id, message);
+        last = made;
+        return made;
+    }
+}

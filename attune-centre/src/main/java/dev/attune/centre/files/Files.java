@@ -23,7 +23,6 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -271,35 +270,25 @@ public final class Files {
             return CompletableFuture.failedFuture(new AttuneException(
                     ErrorCode.INVALID_ARGUMENT, "limit: " + limit + " (expected: 1.." + PAGE_MAX + ")"));
         return pointer(file, level)
-                .thenComposeAsync(
-                        found -> {
-                            Pointer pointer = found.pointer.orElseThrow(() -> FilePlanner.notFound(file));
-                            long end = before <= 0 ? pointer.latest() + 1 : Math.min(before, pointer.latest() + 1);
-                            long start = Math.max(1, end - limit);
-                            KeyRange page = FileKeys.releases(file, start, end);
-                            List<T> releases = new ArrayList<>();
-                            Set<Long> gray = new HashSet<>();
-                            return reads.each(page, limit, ReadLevel.atLeast(found.revision), each -> {
-                                        StoredRelease stored = StoredRelease.decode(each);
-                                        releases.add(keep.apply(stored.release()));
-                                        if (stored.gray())
-                                            gray.add(stored.release().number());
-                                    })
-                                    .thenApply(read -> {
-                                        Collections.reverse(releases);
-                                        Map<Long, String> rules = new HashMap<>();
-                                        for (GrayRule rule : pointer.gray())
-                                            rules.putIfAbsent(rule.release(), rule.name());
-                                        return new History<>(
-                                                releases,
-                                                gray,
-                                                rules,
-                                                pointer.stable(),
-                                                start > 1 ? start : 0,
-                                                found.revision);
-                                    });
-                        },
-                        writes.workers());
+                .thenComposeAsync(found -> history(file, found, before, limit, keep), writes.workers());
+    }
+
+    private <T> CompletableFuture<History<T>> history(
+            Coordinate file, Found found, long before, int limit, Function<Release, T> keep) {
+        Pointer pointer = found.pointer.orElseThrow(() -> FilePlanner.notFound(file));
+        long end = before <= 0 ? pointer.latest() + 1 : Math.min(before, pointer.latest() + 1);
+        long start = Math.max(1, end - limit);
+        List<T> releases = new ArrayList<>();
+        Set<Long> gray = new HashSet<>();
+        Map<Long, String> rules = new HashMap<>();
+        for (GrayRule rule : pointer.gray()) rules.putIfAbsent(rule.release(), rule.name());
+        return reads.each(FileKeys.releases(file, start, end), limit, ReadLevel.atLeast(found.revision), each -> {
+                    StoredRelease stored = StoredRelease.decode(each);
+                    releases.add(0, keep.apply(stored.release()));
+                    if (stored.gray()) gray.add(stored.release().number());
+                })
+                .thenApply(read ->
+                        new History<>(releases, gray, rules, pointer.stable(), start > 1 ? start : 0, found.revision));
     }
 
     /** The environments that have, or had, files and of which the caller may see any. */

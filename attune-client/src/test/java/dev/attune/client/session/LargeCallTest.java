@@ -1,7 +1,6 @@
 package dev.attune.client.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.attune.client.kv.KvClient;
 import dev.attune.model.AttuneException;
@@ -35,7 +34,7 @@ final class LargeCallTest {
         members.greet();
 
         assertThat(members.sent).containsExactly("a2");
-        assertThat(refusal(large)).isEqualTo(ErrorCode.TOO_LARGE);
+        assertTooLarge(large);
     }
 
     @Test
@@ -47,11 +46,15 @@ final class LargeCallTest {
         var larger = keys.put(Bytes.utf8("key"), Bytes.wrap(new byte[3 << 20]));
 
         assertThat(members.sent).containsExactly("a1");
-        assertThat(refusal(larger)).isEqualTo(ErrorCode.TOO_LARGE);
+        assertTooLarge(larger);
     }
 
-    private static ErrorCode refusal(CompletableFuture<?> call) {
-        assertThat(call).isCompletedExceptionally();
-        return ((AttuneException) catchThrowable(call::join).getCause()).code();
+    private static void assertTooLarge(CompletableFuture<?> call) {
+        assertThat(call)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOfSatisfying(
+                        AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.TOO_LARGE));
     }
 }

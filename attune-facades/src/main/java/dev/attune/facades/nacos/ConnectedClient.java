@@ -180,7 +180,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
                 call.fail(new AttuneException(ErrorCode.UNAVAILABLE, "A change was not confirmed."));
                 return;
             }
-            push(each.notice, each.times + 1);
+            push(listening.notices().again(each.notice), each.times + 1);
         }
     }
 

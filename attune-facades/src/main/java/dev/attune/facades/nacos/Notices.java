@@ -16,6 +16,17 @@ final class Notices {
     Notice of(ConfigKey key, long revision) {
         Notice known = last;
         if (known != null && known.revision == revision && known.key.equals(key)) return known;
+        Notice made = fresh(key, revision);
+        last = made;
+        return made;
+    }
+
+    /** The same change as a request of its own, for a client that has not confirmed it. */
+    Notice again(Notice earlier) {
+        return fresh(earlier.key, earlier.revision);
+    }
+
+    private Notice fresh(ConfigKey key, long revision) {
         String id = Long.toString(ids.incrementAndGet());
         Payload message = Message.write(
                 "ConfigChangeNotifyRequest",
@@ -25,8 +36,6 @@ final class Notices {
                         .put("group", key.group())
                         .put("tenant", key.tenant())
                         .put("module", "config"));
-        Notice made = new Notice(key, revision, id, message);
-        last = made;
-        return made;
+        return new Notice(key, revision, id, message);
     }
 }

@@ -49,11 +49,10 @@ final class ConnectedClient implements GrpcMethod.Inbound {
     private final Map<ConfigKey, Push> unconfirmed = new LinkedHashMap<>();
     private final Map<InstanceSpec, ListedInstance> listed = new HashMap<>();
     private final Map<String, Runnable> rights = new HashMap<>();
-
     private boolean over;
 
     /** A change that the client was told of, and has not confirmed. */
-    private record Push(Notices.Notice notice, int times) {}
+    private record Push(PushMessages.PushMessage told, int times) {}
 
     ConnectedClient(
             GrpcCall call,
@@ -157,15 +156,15 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         }
     }
 
-    private synchronized void push(Notices.Notice notice, int times) {
+    private synchronized void push(PushMessages.PushMessage told, int times) {
         if (over) return;
-        unconfirmed.put(notice.key(), new Push(notice, times));
+        unconfirmed.put(told.key(), new Push(told, times));
         // One that takes nothing is given up when it has not confirmed for long.
-        if (call.hasRoom()) call.send(notice.message());
+        if (call.hasRoom()) call.send(told.message());
     }
 
     private synchronized void confirmed(String id) {
-        unconfirmed.values().removeIf(each -> each.notice.id().equals(id));
+        unconfirmed.values().removeIf(each -> each.told.id().equals(id));
     }
 
     /** Tells again what was not confirmed. */
@@ -180,7 +179,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
                 call.fail(new AttuneException(ErrorCode.UNAVAILABLE, "A change was not confirmed."));
                 return;
             }
-            push(listening.notices().again(each.notice), each.times + 1);
+            push(listening.pushMessages().again(each.told), each.times + 1);
         }
     }
 
@@ -256,7 +255,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
                 changed = answered && !md5.equals(has);
             }
             known.complete(null);
-            if (changed) push(listening.notices().of(key, revision), 1);
+            if (changed) push(listening.pushMessages().of(key, revision), 1);
         }
 
         @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells what a client gets of a configuration, now and whenever that changes. Callable from any thread. */
 final class Listening {
     private final FollowedFiles files;
-    private final Notices notices = new Notices();
+    private final PushMessages pushMessages = new PushMessages();
     // A fleet is given the same content one after the other, and needs its text and its MD5 made once.
     private volatile @Nullable Made last;
 
@@ -26,8 +26,8 @@ final class Listening {
     }
 
     /** For the clients that are pushed what changes. */
-    Notices notices() {
-        return notices;
+    PushMessages pushMessages() {
+        return pushMessages;
     }
 
     /** Who is told; called by one thread at a time, in order, and must not block. */

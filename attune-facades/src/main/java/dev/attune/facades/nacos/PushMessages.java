@@ -6,27 +6,27 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** What clients are pushed when a configuration has changed; made once for a fleet that is told in a row. Safe for all threads. */
-final class Notices {
+final class PushMessages {
     private final AtomicLong ids = new AtomicLong();
-    private volatile @Nullable Notice last;
+    private volatile @Nullable PushMessage last;
 
-    /** @param id by which a client confirms it; no notice of another configuration or revision has the same */
-    record Notice(ConfigKey key, long revision, String id, Payload message) {}
+    /** @param id by which a client confirms it; no message of another configuration or revision has the same */
+    record PushMessage(ConfigKey key, long revision, String id, Payload message) {}
 
-    Notice of(ConfigKey key, long revision) {
-        Notice known = last;
+    PushMessage of(ConfigKey key, long revision) {
+        PushMessage known = last;
         if (known != null && known.revision == revision && known.key.equals(key)) return known;
-        Notice made = fresh(key, revision);
+        PushMessage made = fresh(key, revision);
         last = made;
         return made;
     }
 
     /** The same change as a request of its own, for a client that has not confirmed it. */
-    Notice again(Notice earlier) {
+    PushMessage again(PushMessage earlier) {
         return fresh(earlier.key, earlier.revision);
     }
 
-    private Notice fresh(ConfigKey key, long revision) {
+    private PushMessage fresh(ConfigKey key, long revision) {
         String id = Long.toString(ids.incrementAndGet());
         Payload message = Message.write(
                 "ConfigChangeNotifyRequest",
@@ -36,6 +36,6 @@ final class Notices {
                         .put("group", key.group())
                         .put("tenant", key.tenant())
                         .put("module", "config"));
-        return new Notice(key, revision, id, message);
+        return new PushMessage(key, revision, id, message);
     }
 }

@@ -5,22 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class NoticesTest {
+final class PushMessagesTest {
     private static final ConfigKey ONE = new ConfigKey("a.yaml", "orders", "");
     private static final ConfigKey OTHER = new ConfigKey("b.yaml", "orders", "");
 
-    private final Notices notices = new Notices();
+    private final PushMessages pushMessages = new PushMessages();
 
     @Test
     void fleet_isToldByOneMessage() {
-        assertThat(notices.of(ONE, 7)).isSameAs(notices.of(ONE, 7));
+        assertThat(pushMessages.of(ONE, 7)).isSameAs(pushMessages.of(ONE, 7));
     }
 
     @Test
     void confirmationOfOneChange_standsForNoOther() {
-        List<Notices.Notice> made = List.of(notices.of(ONE, 7), notices.of(OTHER, 7), notices.of(OTHER, 8));
+        List<PushMessages.PushMessage> made =
+                List.of(pushMessages.of(ONE, 7), pushMessages.of(OTHER, 7), pushMessages.of(OTHER, 8));
 
-        assertThat(made).extracting(Notices.Notice::id).doesNotHaveDuplicates();
+        assertThat(made).extracting(PushMessages.PushMessage::id).doesNotHaveDuplicates();
         assertThat(made).extracting(each -> Message.read(each.message()).key()).containsExactly(ONE, OTHER, OTHER);
     }
 }

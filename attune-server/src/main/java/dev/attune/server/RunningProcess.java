@@ -1,5 +1,6 @@
 package dev.attune.server;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -7,6 +8,9 @@ import org.slf4j.LoggerFactory;
 /** The process around a node: it ends well when it is asked to, and at once when the node cannot go on. */
 final class RunningProcess {
     private static final Logger LOG = LoggerFactory.getLogger(RunningProcess.class);
+
+    // Below the minute after which systemd and the Kubernetes manifest kill, so that the log says why.
+    private static final Duration STOP_MAX = Duration.ofSeconds(45);
 
     private final int fatalExit;
     private volatile Runnable close = () -> {};
@@ -40,7 +44,13 @@ final class RunningProcess {
     }
 
     private void end(String signal) {
-        if (stop(signal)) System.exit(0);
+        Runnable ending = () -> {
+            if (stop(signal)) System.exit(0);
+        };
+        BoundedStop.run(ending, STOP_MAX).ifPresent(failure -> {
+            LOG.error("event=stop-failed next=\"the process ends at once; no acknowledged write is lost\"", failure);
+            Runtime.getRuntime().halt(fatalExit);
+        });
     }
 
     private boolean stop(String signal) {

@@ -71,6 +71,14 @@ explain() {
   tail -n 15 /tmp/step.log /tmp/host*/root/var/{cache/attune/*/training.log,log/attune.log} /tmp/client.log
 }
 trap '[ $? = 0 ] || explain >&3' EXIT
+# Shortly before the test gives up on a step that never ends: what runs, and where Java waits.
+(
+  sleep 420
+  explain || true
+  pkill -QUIT -x java
+  sleep 3
+  grep -h -A 12 -E '^"(main|vert.x-eventloop)' /tmp/step.log /tmp/host*/root/var/log/attune.log
+) >&3 2>&1 &
 for step in /tmp/steps/*; do
   case $step in
     *lost)
@@ -88,4 +96,5 @@ for step in /tmp/steps/*; do
   source "$step" > /tmp/step.log 2>&1
   echo "${step#* }: $((SECONDS - begun)) s"
 done
+grep -h event=stop-failed /tmp/host*/root/var/log/attune.log || true
 echo "followed to its end"

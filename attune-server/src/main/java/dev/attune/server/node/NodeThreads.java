@@ -3,17 +3,19 @@ package dev.attune.server.node;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The threads of one node besides those of the engine, the transport and the listener. */
 final class NodeThreads implements AutoCloseable {
-    private final ScheduledExecutorService timer;
+    private final ScheduledThreadPoolExecutor timer;
     private final ExecutorService readers;
     private final ScheduledExecutorService backups;
 
     NodeThreads(String node) {
-        timer = Executors.newSingleThreadScheduledExecutor(factory("attune-timer-" + node));
+        timer = new ScheduledThreadPoolExecutor(1, factory("attune-timer-" + node));
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         backups = Executors.newSingleThreadScheduledExecutor(factory("attune-backup-" + node));
         int count = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
         readers = Executors.newFixedThreadPool(count, factory("attune-read-" + node));
@@ -38,7 +40,7 @@ final class NodeThreads implements AutoCloseable {
     public void close() {
         // Not interrupted: that would close the file of the state under everybody.
         backups.shutdown();
-        timer.shutdownNow();
+        timer.shutdown();
         readers.shutdown();
     }
 

@@ -91,8 +91,19 @@ final class Dialer {
         });
     }
 
-    /** A connection was lost: all who lost theirs at this moment must not come back at one. */
-    synchronized void rest(long now) {
+    /** A connection was lost: all who lost theirs at this moment must not come back at one, nor at the same other member. */
+    synchronized void lost(URI member, long now) {
+        int others = options.endpoints().size() - 1;
+        if (others > 0) nextEndpoint = options.endpoints().indexOf(member) + 1 + random.nextInt(others);
+        rest(now);
+    }
+
+    /** How long until a member is to be asked; without end while one is. */
+    synchronized long restNanos(long now) {
+        return opening.isEmpty() ? restUntilNanos - now : Long.MAX_VALUE;
+    }
+
+    private void rest(long now) {
         restUntilNanos = now + options.reconnect().delayMillis(failures++, random) * NANOS_PER_MILLI;
     }
 

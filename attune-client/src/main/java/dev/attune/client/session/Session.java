@@ -209,12 +209,24 @@ public final class Session implements AutoCloseable {
                 && streams.stream().allMatch(each -> each.openOn == current);
     }
 
+    /** Whether the link has closed since the last tick. */
+    boolean isLost() {
+        Link current = link;
+        return current != null && current.isClosed();
+    }
+
+    /** How long until a tick would do something about a missing link. */
+    long dialInNanos() {
+        if (link == null) return dialer.restNanos(nanoClock.getAsLong());
+        return isLost() ? 0 : Long.MAX_VALUE;
+    }
+
     /** Sets who is told that the session may be idle no more. */
     void onWork(Runnable told) {
         wake = told;
     }
 
-    /** Deadlines, retries, pings, reconnects; called by one thread, every 5 to 50 ms. */
+    /** Deadlines, retries, pings, reconnects; called by one thread, at least every 50 ms unless it is idle. */
     public void tick() {
         long now = nanoClock.getAsLong();
         keepLink(now);
@@ -288,7 +300,7 @@ public final class Session implements AutoCloseable {
         Link current = link;
         if (current != null && current.isClosed()) {
             lastHeardNanos = current.heardNanos;
-            dialer.rest(now);
+            dialer.lost(current.endpoint(), now);
             synchronized (this) {
                 if (link == current) link = null;
                 current = link;

@@ -6,6 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 /** The thread that steps a session: often while anything is under way, seldom while it only listens. */
 public final class Ticker implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Ticker.class.getName());
+    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -27,7 +28,7 @@ public final class Ticker implements AutoCloseable {
     }
 
     private void wake() {
-        if (resting) LockSupport.unpark(thread);
+        if (resting || session.isLost()) LockSupport.unpark(thread);
     }
 
     private void run() {
@@ -45,7 +46,8 @@ public final class Ticker implements AutoCloseable {
             if (session.isIdle()) LockSupport.parkNanos(this, IDLE_NANOS);
             boolean idle = session.isIdle();
             resting = false;
-            if (!idle) LockSupport.parkNanos(this, BUSY_NANOS);
+            if (!idle)
+                LockSupport.parkNanos(this, Math.max(PAUSE_NANOS_MIN, Math.min(BUSY_NANOS, session.dialInNanos())));
         }
     }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.session.ServerFrame;
 import java.net.URI;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +79,48 @@ final class SessionStartTest {
 
         assertThat(members.asked).hasSizeBetween(6, 30);
         assertThat(session.trouble()).contains("refused");
+    }
+
+    @Test
+    @DisplayName("S6: those who lose one member go to all the others, and none back to it first")
+    void memberIsLost_itsProgramsSpreadOverTheOthers() {
+        Set<List<URI>> moves = new HashSet<>();
+        Random seeds = new Random(1);
+        for (int program = 0; program < 100; program++) {
+            members.asked.clear();
+            Session session = session(seeds.nextLong());
+            session.tick();
+            members.greet();
+
+            members.open.get(0).receiver().closed("killed");
+            run(session, 100);
+
+            moves.add(List.copyOf(members.asked));
+            session.close();
+        }
+
+        assertThat(moves)
+                .hasSize(6)
+                .allSatisfy(move -> assertThat(move).hasSize(2).doesNotHaveDuplicates());
+    }
+
+    @Test
+    void memberIsLost_nextTickIsDueWhenTheRestEnds() {
+        Session session = session(1);
+        session.tick();
+        members.greet();
+        assertThat(session.dialInNanos()).isEqualTo(Long.MAX_VALUE);
+
+        members.open.get(0).receiver().closed("killed");
+        assertThat(session.dialInNanos()).isZero();
+        session.tick();
+        now += session.dialInNanos() - 1;
+        session.tick();
+        assertThat(members.asked).hasSize(1);
+        now++;
+        session.tick();
+
+        assertThat(members.asked).hasSize(2);
     }
 
     @Test

@@ -37,7 +37,7 @@ public final class MvRevisionStore implements RevisionStore {
     // Holds one entry from the beginning of a restore to its end.
     private static final String RESTORE_MAP = "restore";
     private static final String RESTORE_OPEN = "open";
-        private static final int RETENTION_MILLIS = 5_000;
+    private static final int RETENTION_MILLIS = 5_000;
     private static final int PASSING_CACHE_KIB = 1 << 10;
 
     private static final int COMPACT_EVERY_WRITES = 16;
@@ -188,7 +188,7 @@ public final class MvRevisionStore implements RevisionStore {
     @Override
     public void scan(long fromRevision, long toRevision, Visitor visitor) {
         if (fromRevision >= toRevision) return;
-                // Who reads everything needs no page twice, and the collector would copy each that the cache holds for a while.
+        // Who reads everything needs no page twice, and the collector would copy each that the cache holds for a while.
         boolean everything = fromRevision == 0 && toRevision == Long.MAX_VALUE;
         if (everything) store.setCacheSize(PASSING_CACHE_KIB);
         try {

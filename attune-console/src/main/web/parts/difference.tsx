@@ -1,5 +1,6 @@
 import type { Difference } from "../api/types";
 import { t } from "../words/words";
+import { usePortion } from "./portion";
 import { Values } from "./values";
 
 /** Equal lines that are shown around a difference. */
@@ -9,6 +10,7 @@ type Line = Difference["lines"][number];
 
 /** What differs between two releases: keys first, then lines; long equal stretches are left out. */
 export function DifferenceView({ of }: { of: Difference }) {
+  const [rows, more] = usePortion(folded(of.lines));
   if (of.lines.every((each) => each.kind === "same")) return <p class="empty">{t.equal}</p>;
   return (
     <>
@@ -16,7 +18,7 @@ export function DifferenceView({ of }: { of: Difference }) {
       <div class="difference">
         <table>
           <tbody>
-            {folded(of.lines).map((each, i) =>
+            {rows.map((each, i) =>
               typeof each === "number" ? (
                 <tr class="skipped" key={i}>
                   <td colSpan={4}>{t.equalLines(each)}</td>
@@ -33,6 +35,7 @@ export function DifferenceView({ of }: { of: Difference }) {
           </tbody>
         </table>
       </div>
+      {more && <p>{more}</p>}
     </>
   );
 }

@@ -187,6 +187,7 @@ export const en = {
   equal: "Equal.",
   compareValues: "Compare the values too",
   equalLines: (count: number) => `${many(count, "equal line")}`,
+  showMore: (left: number) => `Show more (${left.toLocaleString("en")} left)`,
   older: "Older",
   gray: "gray",
   kinds: { NORMAL: "", ROLLBACK: "rollback", TUNING: "by policy" },

@@ -176,6 +176,7 @@ export const zh: Words = {
   equal: "相同。",
   compareValues: "同时比较值",
   equalLines: (count) => `${count} 行相同`,
+  showMore: (left) => `显示更多（还有 ${left} 项）`,
   older: "更早",
   gray: "灰度",
   kinds: { NORMAL: "", ROLLBACK: "回滚", TUNING: "策略" },

@@ -4,6 +4,7 @@ import { useReading } from "../../api/live";
 import type { FileView, KeyChange } from "../../api/types";
 import { at, go, setQuery } from "../../parts/here";
 import { Page } from "../../parts/page";
+import { usePortion } from "../../parts/portion";
 import { Shown } from "../../parts/shown";
 import { valueOf, withValue } from "../../text/keys";
 import { t } from "../../words/words";
@@ -92,6 +93,7 @@ interface KeysProps {
 function Keys({ name, left, right, from, to }: KeysProps) {
   const [ticked, setTicked] = useState<string[]>([]);
   const keys = differences(to?.keys, from?.keys);
+  const [shown, more] = usePortion(keys);
   const file = { environment: right.environment, application: right.application, cluster: "default", file: name };
   const edit = () => {
     let text = to?.text ?? "";
@@ -120,7 +122,7 @@ function Keys({ name, left, right, from, to }: KeysProps) {
               </tr>
             </thead>
             <tbody>
-              {keys.map(({ key, before, after }) => (
+              {shown.map(({ key, before, after }) => (
                 <tr key={key}>
                   <td>
                     <label class="tick">
@@ -143,6 +145,7 @@ function Keys({ name, left, right, from, to }: KeysProps) {
           </table>
         </div>
       )}
+      {more && <p>{more}</p>}
       {ticked.length > 0 && (
         <button type="button" class="main" onClick={edit}>
           {t.takeKeys(ticked.length, right.environment)}

@@ -2,6 +2,7 @@ import { useRef, useState } from "preact/hooks";
 import type { Coordinate } from "../../api/types";
 import { setQuery } from "../../parts/here";
 import { useKeys } from "../../parts/keys";
+import { usePortion } from "../../parts/portion";
 import { t } from "../../words/words";
 import { KeyStory } from "./key-story";
 
@@ -18,6 +19,7 @@ export function Keys({ at, keys, chosen }: Props) {
   useKeys({ "/": () => field.current?.focus() });
   const wanted = filter.toLowerCase();
   const found = Object.entries(keys).filter((each) => each.join(" ").toLowerCase().includes(wanted));
+  const [shown, more] = usePortion(found);
   return (
     <aside class="keys">
       <input
@@ -29,7 +31,7 @@ export function Keys({ at, keys, chosen }: Props) {
         onKeyDown={(event) => event.key === "Enter" && found[0] && setQuery({ key: found[0][0] })}
       />
       <ul>
-        {found.map(([key, value]) => (
+        {shown.map(([key, value]) => (
           <li key={key}>
             <button type="button" class="plain" aria-pressed={key === chosen} onClick={() => setQuery({ key })}>
               <span>{key}</span>
@@ -37,6 +39,7 @@ export function Keys({ at, keys, chosen }: Props) {
             </button>
           </li>
         ))}
+        {more && <li>{more}</li>}
       </ul>
       {chosen && <KeyStory at={at} name={chosen} />}
     </aside>

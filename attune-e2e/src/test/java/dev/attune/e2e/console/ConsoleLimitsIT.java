@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -146,6 +148,28 @@ class ConsoleLimitsIT {
         tell("difference of a file of 500 KB, ms", browser.run(DIFFERENCE).asDouble(), 200);
         browser.click("Compare the values too");
         browser.holds("document.querySelector('.values')?.innerText.includes('key-100')");
+    }
+
+    @Test
+    void aFileOfFiftyThousandKeys_isDrawnInPortions() {
+        String text = IntStream.range(0, 50_000)
+                .mapToObj(i -> "key-" + i + "=before\n")
+                .collect(Collectors.joining());
+        centre.put("prod", "widest", "widest.properties", text);
+        centre.put("prod", "widest", "widest.properties", text.replace("before", "after"));
+
+        browser.open("envs/prod/apps/widest/files/widest.properties");
+        browser.click("Show more (49,000 left)");
+        browser.holds("document.querySelectorAll('.keys li span').length === 2000");
+        browser.click("Find a key");
+        browser.write("key-49999");
+        browser.holds("document.querySelector('.keys ul').innerText.startsWith('key-49999')");
+
+        browser.open("envs/prod/apps/widest/files/widest.properties?tab=releases&from=1&to=2");
+        browser.sees("Show more (99,000 left)");
+        browser.click("Compare the values too");
+        browser.holds("document.querySelectorAll('.values code').length === 1000");
+        browser.holds("document.querySelectorAll('.difference tr').length === 1000");
     }
 
     @Test

@@ -32,10 +32,10 @@ public final class HealthRoutes implements Routes {
             <p>This is a node of a configuration centre. People work with it in the <a href="/console/">console</a> or
             through the <code>attune</code> command, programs through the SDK or HTTP.</p>
             <pre>
-            attune put prod/orders/application.properties config.properties   release a file
-            attune get prod/orders/application.properties                     read it
-            attune list prod                                                  what there is
-            attune --help                                                     everything else
+            attune put prod/orders/application.properties -f config.properties   release a file
+            attune get prod/orders/application.properties                        read it
+            attune list prod                                                     what there is
+            attune --help                                                        everything else
             </pre>
             <ul>
             <li><a href="/openapi.json">openapi.json</a>: every call over HTTP</li>

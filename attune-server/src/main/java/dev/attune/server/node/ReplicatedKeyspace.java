@@ -89,7 +89,8 @@ final class ReplicatedKeyspace implements Keyspace {
             if (encoded.length > COMMAND_BYTES_MAX)
                 throw new AttuneException(
                         ErrorCode.TOO_LARGE,
-                        "command: " + encoded.length + " bytes (expected: <= " + COMMAND_BYTES_MAX + ")");
+                        "all that is written at once: " + encoded.length + " bytes (expected: <= " + COMMAND_BYTES_MAX
+                                + ")");
             repeatable = command instanceof Command.Mutate mutate && mutate.requestId() != null;
         } catch (AttuneException e) {
             return CompletableFuture.failedFuture(e);

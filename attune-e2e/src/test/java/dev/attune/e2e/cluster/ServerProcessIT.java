@@ -2,6 +2,7 @@ package dev.attune.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -85,6 +86,23 @@ class ServerProcessIT {
         terminate(node);
         assertThat(node.exitCode()).isZero();
         assertThat(Files.readString(node.log())).contains("event=stopping signal=TERM", "event=stopped");
+    }
+
+    @Test
+    void a_node_whose_disk_fails_while_it_stops_ends_all_the_same() throws Exception {
+        assumeTrue(FailingSync.isPossible(), "needs strace");
+        ServerProcess node = node("a", ports.get(0), ports.get(1));
+        node.awaitReady(READY);
+
+        FailingSync failing = FailingSync.attach(node, node.dataDirectory().resolve("state/revisions.mv"));
+        try (failing) {
+            terminate(node);
+        }
+
+        assertThat(node.exitCode()).isEqualTo(3);
+        assertThat(Files.readString(node.log())).contains("event=stop-failed", "the store failed");
+        node.start();
+        node.awaitReady(READY);
     }
 
     @Test

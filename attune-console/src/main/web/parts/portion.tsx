@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { t } from "../words/words";
 
-/** A file may have 50,000 keys, and a browser that draws a row for each stands still for most of a minute. */
+/** A file may have 50,000 keys, and a browser that draws a row for each stands still for many seconds. */
 const ROWS = 1_000;
 
 /** The first rows of a long list, and the button that brings the next ones while there are any. */

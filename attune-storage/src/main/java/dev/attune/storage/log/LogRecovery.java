@@ -2,6 +2,7 @@ package dev.attune.storage.log;
 
 import dev.attune.storage.disk.Disk;
 import dev.attune.storage.disk.DiskFile;
+import dev.attune.storage.disk.NumberedNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ final class LogRecovery {
 
     /** Opens the segments into {@link #state()}; null when there are none. Open files are the caller's in any case. */
     SegmentWriter.@Nullable Tail run() throws IOException {
+        NumberedNames.mend(disk, directory, SegmentHeader.PREFIX);
         List<Long> numbers = new ArrayList<>();
         for (String name : disk.list(directory)) {
             long number = SegmentHeader.numberIn(name);

@@ -1,5 +1,6 @@
 package dev.attune.storage.log;
 
+import dev.attune.storage.disk.NumberedNames;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +20,11 @@ record SegmentHeader(long number, long fileBytes, int salt, int chain, long prev
 
     private static final long MAGIC = 0x41_54_54_55_4e_4c_4f_47L; // ATTUNLOG
     private static final int VERSION = 1;
-    private static final String PREFIX = "log-";
+    static final String PREFIX = "log-";
     private static final String SUFFIX = ".segment";
 
     static String fileName(long number) {
-        return PREFIX + String.format("%010d", number) + SUFFIX;
+        return PREFIX + NumberedNames.padded(number, 10) + SUFFIX;
     }
 
     /** The number in a segment's file name, or -1 when {@code name} is not one. */

@@ -3,6 +3,7 @@ package dev.attune.storage.snapshot;
 import dev.attune.storage.disk.Disk;
 import dev.attune.storage.disk.DiskFile;
 import dev.attune.storage.disk.FileDisk;
+import dev.attune.storage.disk.NumberedNames;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,6 +41,7 @@ public final class SnapshotFiles {
     /** As {@link #open(Path)}, in a directory of another disk. */
     public static SnapshotFiles open(Disk disk, Path directory) throws IOException {
         SnapshotFiles files = new SnapshotFiles(disk, directory);
+        NumberedNames.mend(disk, directory, PREFIX);
         for (String name : disk.list(directory)) {
             if (name.startsWith(PREFIX) && name.endsWith(TEMPORARY)) disk.delete(directory.resolve(name));
         }
@@ -91,7 +93,7 @@ public final class SnapshotFiles {
 
     /** The file of a snapshot; its bytes are what {@link #adopt} takes. */
     public Path path(long index) {
-        return directory.resolve(PREFIX + String.format("%019d", index));
+        return directory.resolve(PREFIX + NumberedNames.padded(index, 19));
     }
 
     /** Deletes all but the newest {@code keep}. */

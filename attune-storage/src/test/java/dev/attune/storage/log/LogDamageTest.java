@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -62,6 +63,27 @@ final class LogDamageTest {
         } catch (DamagedLogException e) {
             refused++;
         }
+    }
+
+    @Test
+    void writtenOnAPersianHost_opensThereAndWithItsDigitsInTheNames() throws IOException {
+        Locale usual = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("fa-IR"));
+        Map<Path, byte[]> files;
+        try {
+            files = files(true);
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, usual);
+        }
+        Map<Path, byte[]> asReleased = new TreeMap<>();
+        files.forEach((path, bytes) -> {
+            String name = path.getFileName().toString();
+            for (int digit = 0; digit < 10; digit++) name = name.replace((char) ('0' + digit), (char) ('۰' + digit));
+            asReleased.put(path.resolveSibling(name), bytes);
+        });
+
+        assertThat(files.keySet()).noneMatch(path -> path.toString().contains("۰"));
+        assertThat(stateOf(asReleased)).isEqualTo(stateOf(files));
     }
 
     private static Map<Path, byte[]> with(Map<Path, byte[]> files, Path path, byte[] bytes) {

@@ -3,6 +3,7 @@ package dev.attune.storage.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.storage.disk.CrashDisk;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -61,6 +62,15 @@ final class SnapshotFilesTest {
 
         assertThat(files.list()).isEmpty();
         assertThat(directory.resolve("snapshot-0000000000000000009.tmp")).doesNotExist();
+    }
+
+    @Test
+    void namedInArabicDigits_isFound() throws IOException {
+        CrashDisk disk = new CrashDisk();
+        Path file = SnapshotFiles.open(disk, directory).write(new SnapshotHeader("c", 42, 1), out -> out.write(1));
+        disk.rename(file, directory.resolve("snapshot-" + "٠".repeat(17) + "٤٢"));
+
+        assertThat(SnapshotFiles.open(disk, directory).newestIntact()).hasValue(42);
     }
 
     @Test

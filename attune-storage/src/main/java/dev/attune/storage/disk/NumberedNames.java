@@ -1,0 +1,40 @@
+package dev.attune.storage.disk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Numbers in the names of files: in the digits 0 to 9, whatever the language of the host. */
+public final class NumberedNames {
+    private NumberedNames() {}
+
+    /** The number, which is not negative, with zeros before it up to {@code width}. */
+    public static String padded(long number, int width) {
+        String digits = Long.toString(number);
+        return "0".repeat(Math.max(0, width - digits.length())) + digits;
+    }
+
+    /**
+     * Renames the files with this prefix whose numbers are in other digits, as commit 0c429f6 wrote them on a host set to Persian,
+     * Arabic or Bengali. Nothing is replaced.
+     */
+    public static void mend(Disk disk, Path directory, String prefix) throws IOException {
+        List<String> names = disk.list(directory);
+        boolean renamed = false;
+        for (String name : names) {
+            String plain = inPlainDigits(name);
+            if (!name.startsWith(prefix) || names.contains(plain)) continue;
+            disk.rename(directory.resolve(name), directory.resolve(plain));
+            renamed = true;
+        }
+        if (renamed) disk.syncDirectory(directory);
+    }
+
+    private static String inPlainDigits(String name) {
+        StringBuilder plain = new StringBuilder();
+        name.codePoints()
+                .forEach(each ->
+                        plain.appendCodePoint(Character.isDigit(each) ? '0' + Character.digit(each, 10) : each));
+        return plain.toString();
+    }
+}

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -126,6 +127,28 @@ public abstract class FailureContract {
         assertThat(log.snapshot().get(20, TimeUnit.SECONDS)).isPositive();
         assertThat(log.propose(new byte[] {3}).get(20, TimeUnit.SECONDS)).isEqualTo(new byte[] {'3'});
         assertThat(fatal).isNotDone();
+    }
+
+    @Test
+    void closedDuringASnapshot_itsWriterIsAwaitedAndNotInterrupted() throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch closed = new CountDownLatch(1);
+        CompletableFuture<String> met = new CompletableFuture<>();
+        member.machine().beforeEachSnapshot(() -> {
+            begun.countDown();
+            try {
+                met.complete(closed.await(2, TimeUnit.SECONDS) ? "left behind" : "awaited");
+            } catch (InterruptedException e) {
+                met.complete("interrupted");
+            }
+        });
+        member.log().propose(new byte[] {2}).thenCompose(applied -> member.log().snapshot());
+        assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
+
+        member.log().close();
+        closed.countDown();
+
+        assertThat(met.get(20, TimeUnit.SECONDS)).isEqualTo("awaited");
     }
 
     @Test

@@ -20,6 +20,7 @@ public final class JournalMachine implements StateMachine {
     private boolean leading;
     private long term;
     private boolean failing;
+    private volatile Runnable beforeSnapshot = () -> {};
 
     @Override
     public synchronized long appliedIndex() {
@@ -52,6 +53,7 @@ public final class JournalMachine implements StateMachine {
 
             @Override
             public void writeTo(OutputStream out) throws IOException {
+                beforeSnapshot.run();
                 if (fails) throw new IOException("No space left on device");
                 DataOutputStream data = new DataOutputStream(out);
                 data.writeLong(index);
@@ -86,6 +88,11 @@ public final class JournalMachine implements StateMachine {
     /** Whether writing a snapshot fails from now on. */
     public synchronized void failSnapshots(boolean now) {
         failing = now;
+    }
+
+    /** Has the thread that writes a snapshot do this first. */
+    public void beforeEachSnapshot(Runnable step) {
+        beforeSnapshot = step;
     }
 
     /** All commands applied so far, in order. */

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -66,6 +67,7 @@ public final class PaxosLog implements ReplicatedLog {
     private final CoreLoop loop;
     private final Exchange exchange;
     private final ExecutorService background;
+    private final ExecutorService snapshots;
     private final Requests requests = new Requests();
     private final AtomicBoolean snapshotAsked = new AtomicBoolean();
     private final SnapshotPace pace;
@@ -100,11 +102,8 @@ public final class PaxosLog implements ReplicatedLog {
                 CoreOptions.of(options.self(), options.electionTimeout().toMillis());
         this.core = new PaxosCore(coreOptions, start.recovered(), new SplittableRandom(random.nextLong()));
         this.view = look();
-        this.background = Executors.newFixedThreadPool(EXCHANGE_THREADS, work -> {
-            Thread thread = new Thread(work, name + "exchange");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.background = Executors.newFixedThreadPool(EXCHANGE_THREADS, threads(name + "exchange"));
+        this.snapshots = Executors.newSingleThreadExecutor(threads(name + "snapshot"));
         this.pace = new SnapshotPace(options.snapshotEntries(), options.snapshotBytes(), machine::stateBytes);
         this.applies = new ApplyLoop(name + "apply", machine, new Applied());
         this.disk = new DiskLoop(name + "log", storage, this::send, new Written());
@@ -325,7 +324,7 @@ public final class PaxosLog implements ReplicatedLog {
         CompletableFuture<Long> result = new CompletableFuture<>();
         applies.freeze(result, frozen -> {
             try {
-                background.execute(() -> write(frozen, result));
+                snapshots.execute(() -> write(frozen, result));
             } catch (RejectedExecutionException e) {
                 frozen.view().close();
                 result.completeExceptionally(new AttuneException(ErrorCode.UNAVAILABLE, "this member has stopped"));
@@ -362,6 +361,14 @@ public final class PaxosLog implements ReplicatedLog {
         }
     }
 
+    private static ThreadFactory threads(String name) {
+        return work -> {
+            Thread thread = new Thread(work, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
     private void installSnapshot(long index) {
         applies.restore(storage, index, configuration -> {
             if (configuration != null) loop.submit(new Input.SnapshotInstalled(index, configuration));
@@ -388,8 +395,11 @@ public final class PaxosLog implements ReplicatedLog {
             loop.stop();
             boolean written = disk.stop();
             applies.stop();
+            // Who writes a snapshot reads the state's file, which an interrupt would close.
+            snapshots.shutdown();
             background.shutdownNow();
             background.awaitTermination(5, TimeUnit.SECONDS);
+            snapshots.awaitTermination(30, TimeUnit.SECONDS);
             requests.failAll();
             if (written) storage.close();
         } catch (InterruptedException e) {

@@ -59,12 +59,20 @@ public final class ApiClient {
 
     /** The answer to a GET, as JSON. */
     public JsonNode get(String path) {
-        return json(send(ApiRequest.get(path)));
+        return call(ApiRequest.get(path));
     }
 
     /** The answer to any call, as JSON; missing when there is no body. */
     public JsonNode call(ApiRequest request) {
-        return json(send(request));
+        byte[] body = bytes(request);
+        try {
+            return Json.parse(body);
+        } catch (IllegalArgumentException e) {
+            throw new AttuneException(
+                    ErrorCode.INTERNAL,
+                    base() + request.path() + " did not answer with JSON; is it the address of Attune?",
+                    e);
+        }
     }
 
     /** The body of the answer to any call. */
@@ -87,8 +95,7 @@ public final class ApiClient {
             if (failure != null && tries % connection.endpoints().size() == 0) pause(failure);
             tries++;
             try {
-                HttpResponse<InputStream> response =
-                        http.send(build(request, requestId), HttpResponse.BodyHandlers.ofInputStream());
+                HttpResponse<InputStream> response = http.send(build(request, requestId), bodyOf(request));
                 if (response.statusCode() < 300) return response;
                 failure = refusal(problem(response));
                 if (failure.code().retry() != ErrorCode.Retry.SAFE) throw failure;
@@ -149,6 +156,12 @@ public final class ApiClient {
         return builder.build();
     }
 
+    private HttpResponse.BodyHandler<InputStream> bodyOf(ApiRequest request) {
+        return request.streaming()
+                ? HttpResponse.BodyHandlers.ofInputStream()
+                : AnswerBody.silentAtMost(connection.timeout());
+    }
+
     private URI base() {
         return connection.endpoints().get(endpoint);
     }
@@ -167,15 +180,6 @@ public final class ApiClient {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure;
-        }
-    }
-
-    private static JsonNode json(HttpResponse<InputStream> response) {
-        try (InputStream body = response.body()) {
-            return Json.parse(body.readAllBytes());
-        } catch (IOException | IllegalArgumentException e) {
-            throw new AttuneException(
-                    ErrorCode.INTERNAL, response.uri() + " did not answer with JSON; is it the address of Attune?", e);
         }
     }
 

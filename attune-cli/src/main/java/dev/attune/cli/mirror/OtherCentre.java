@@ -1,8 +1,10 @@
 package dev.attune.cli.mirror;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.cli.api.AnswerBody;
 import dev.attune.cli.output.Json;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -63,13 +65,17 @@ public abstract class OtherCentre {
     }
 
     private JsonNode send(HttpRequest.Builder request, String path) throws IOException, InterruptedException {
-        HttpResponse<byte[]> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        HttpResponse<InputStream> answer = http.send(request.build(), AnswerBody.silentAtMost(PATIENCE));
+        byte[] body;
+        try (InputStream in = answer.body()) {
+            body = in.readAllBytes();
+        }
         if (answer.statusCode() != OK)
             throw new IOException(address + path.replaceFirst("\\?.*", "") + " answers " + answer.statusCode() + ": "
-                    + new String(answer.body(), StandardCharsets.UTF_8)
+                    + new String(body, StandardCharsets.UTF_8)
                             .lines()
                             .findFirst()
                             .orElse(""));
-        return Json.parse(answer.body());
+        return Json.parse(body);
     }
 }

@@ -1,0 +1,82 @@
+package dev.attune.cli.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Answers that begin well and do not end so. */
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class ApiClientTest {
+    private static final byte[] LARGE = new byte[3_000_000];
+
+    private HttpServer server;
+
+    @BeforeEach
+    void serve() throws IOException {
+        new Random(1).nextBytes(LARGE);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/large", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(LARGE);
+            exchange.close();
+        });
+        server.createContext("/frozen", ApiClientTest::begin);
+        server.createContext("/cut", exchange -> {
+            begin(exchange);
+            throw new IOException("the server drops the connection for this");
+        });
+        server.start();
+    }
+
+    private static void begin(HttpExchange exchange) throws IOException {
+        exchange.sendResponseHeaders(200, 100);
+        exchange.getResponseBody().write('{');
+        exchange.getResponseBody().flush();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private ApiClient client(int timeoutSeconds) {
+        URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        return new ApiClient(new Connection(List.of(address), null, "", null, Duration.ofSeconds(timeoutSeconds)));
+    }
+
+    @Test
+    void largeAnswer_arrivesWhole() {
+        assertThat(client(20).bytes(ApiRequest.getBytes("/large"))).isEqualTo(LARGE);
+    }
+
+    @Test
+    void serverFreezesHalfway_theReadEnds() {
+        assertThatThrownBy(() -> client(1).get("/frozen"))
+                .isInstanceOfSatisfying(
+                        AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
+                .hasMessage("no answer in time");
+    }
+
+    @Test
+    void connectionBreaksHalfway_theOutcomeOfAChangeIsUnknown() {
+        assertThatThrownBy(() -> client(20).call(ApiRequest.of("DELETE", "/cut")))
+                .isInstanceOfSatisfying(
+                        AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.OUTCOME_UNKNOWN))
+                .hasMessageContaining("the connection broke");
+    }
+}

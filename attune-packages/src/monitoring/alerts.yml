@@ -52,7 +52,9 @@ groups:
           summary: "The disk of {{ $labels.instance }} is almost full."
           description: "Give it more space, or run attune cluster compact."
       - alert: AttuneHeapFull
-        expr: min_over_time(attune_heap_used_bytes[30m]) / attune_heap_max_bytes > 0.8
+        expr: >-
+          min_over_time(attune_heap_used_bytes[30m]) / attune_heap_max_bytes > 0.8
+          or attune_heap_index_bytes / attune_heap_index_max_bytes > 0.8
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -60,7 +60,7 @@ export const en = {
     UNAVAILABLE: "The cluster has no leader at the moment.",
     NOT_LEADER: "The cluster has no leader at the moment.",
     OVERLOADED: "The node is overloaded.",
-    NO_SPACE: "The disk is full.",
+    NO_SPACE: "The disk or the heap is full.",
     INTERNAL: "The server failed.",
   },
 

@@ -57,7 +57,7 @@ export const zh: Words = {
     UNAVAILABLE: "集群暂时没有主节点。",
     NOT_LEADER: "集群暂时没有主节点。",
     OVERLOADED: "节点过载。",
-    NO_SPACE: "磁盘已满。",
+    NO_SPACE: "磁盘或堆内存已满。",
     INTERNAL: "服务器出错。",
   },
 

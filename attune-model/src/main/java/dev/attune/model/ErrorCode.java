@@ -33,7 +33,7 @@ public enum ErrorCode {
     OVERLOADED(13, Retry.SAFE),
     /** May or may not have been applied: repeat only with the same request id. */
     OUTCOME_UNKNOWN(14, Retry.ONLY_IF_IDEMPOTENT),
-    /** No space left for new data; reads, deletes and compaction go on. */
+    /** No space left for new data, on the disk or in the heap; reads, deletes and compaction go on. */
     NO_SPACE(15, Retry.SAFE),
     /** The state does not allow the call now (for instance one membership change at a time). */
     FAILED_PRECONDITION(16, Retry.NEVER),

@@ -4,7 +4,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -21,12 +20,16 @@ import org.jspecify.annotations.Nullable;
  * only those.
  */
 final class KeyIndex {
+    // What a key takes beside its name, with references of four bytes: its history, the name's wrappers, its places
+    // here.
+    private static final int KEY_OVERHEAD_BYTES = 156;
+
     private final Map<Bytes, KeyHistory> byKey = new HashMap<>();
     private final OrderedKeys live = new OrderedKeys();
     private final OrderedKeys deleted = new OrderedKeys();
     // Each key once, however often it changes.
-    private final Queue<KeyHistory> superseded =
-            new PriorityQueue<>(Comparator.comparingLong(KeyHistory::droppableFrom));
+    private final Queue<Superseded> superseded = new PriorityQueue<>();
+    private long heapBytes;
 
     @Nullable KeyHistory get(Bytes key) {
         return byKey.get(key);
@@ -37,6 +40,11 @@ final class KeyIndex {
         if (!range.isSingleKey()) return live.in(range);
         KeyHistory one = byKey.get(range.start());
         return one == null || !one.live() ? Collections.emptyList() : Collections.singletonList(one);
+    }
+
+    /** How many keys live now in a range that is no single key. */
+    long liveCount(KeyRange range) {
+        return live.count(range);
     }
 
     /** All histories in {@code range}, by key, those of deleted keys included. */
@@ -54,6 +62,7 @@ final class KeyIndex {
         if (history == null) {
             history = new KeyHistory(key);
             byKey.put(key, history);
+            heapBytes += KEY_OVERHEAD_BYTES + key.size();
         }
         boolean queued = history.droppableFrom() != KeyHistory.NEVER;
         history.append(revision, sub, create, version, lease);
@@ -61,7 +70,7 @@ final class KeyIndex {
             if (known) ordered(lived).remove(history);
             ordered(history.live()).add(history);
         }
-        if (!queued && history.droppableFrom() != KeyHistory.NEVER) superseded.add(history);
+        if (!queued && history.droppableFrom() != KeyHistory.NEVER) superseded.add(new Superseded(history));
     }
 
     private OrderedKeys ordered(boolean ofLiving) {
@@ -70,11 +79,11 @@ final class KeyIndex {
 
     /** Forgets what nobody may ask for any more; {@code dropped} is told each entry before it goes. */
     void compact(long compacted, Dropped dropped) {
-        List<KeyHistory> again = new ArrayList<>();
-        while (!superseded.isEmpty() && superseded.element().droppableFrom() <= compacted) {
-            KeyHistory next = superseded.remove();
+        List<Superseded> again = new ArrayList<>();
+        while (!superseded.isEmpty() && superseded.element().from() <= compacted) {
+            KeyHistory next = superseded.remove().history();
             prune(next, compacted, dropped);
-            if (next.droppableFrom() != KeyHistory.NEVER) again.add(next);
+            if (next.droppableFrom() != KeyHistory.NEVER) again.add(new Superseded(next));
         }
         superseded.addAll(again);
     }
@@ -85,6 +94,7 @@ final class KeyIndex {
         history.dropOldest(entries);
         if (history.count() == 0) {
             byKey.remove(history.key());
+            heapBytes -= KEY_OVERHEAD_BYTES + history.key().size();
             deleted.remove(history);
         }
     }
@@ -93,7 +103,13 @@ final class KeyIndex {
         return byKey.size();
     }
 
+    /** About how much of the heap this takes, the keys' earlier changes not counted. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
     void clear() {
+        heapBytes = 0;
         byKey.clear();
         live.clear();
         deleted.clear();
@@ -104,6 +120,18 @@ final class KeyIndex {
     @FunctionalInterface
     interface Dropped {
         void dropped(long revision, int sub);
+    }
+
+    /** A key with its {@link KeyHistory#droppableFrom}: to ask the key at each comparison takes near half of a compaction. */
+    private record Superseded(long from, KeyHistory history) implements Comparable<Superseded> {
+        Superseded(KeyHistory history) {
+            this(history.droppableFrom(), history);
+        }
+
+        @Override
+        public int compareTo(Superseded other) {
+            return Long.compare(from, other.from);
+        }
     }
 
     /** Two ascending runs of different keys as one. */

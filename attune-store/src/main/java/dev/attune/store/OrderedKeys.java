@@ -46,8 +46,17 @@ final class OrderedKeys {
 
     /** Those of a range that is no single key. */
     Iterable<KeyHistory> in(KeyRange range) {
-        if (!range.isUnbounded() && range.start().compareTo(range.end()) >= 0) return Collections.emptyList();
+        if (isEmpty(range)) return Collections.emptyList();
         return () -> new Walk(range);
+    }
+
+    /** How many a range has that is no single key; looks at each page, not at each key. */
+    long count(KeyRange range) {
+        return isEmpty(range) ? 0 : new Walk(range).countRest();
+    }
+
+    private static boolean isEmpty(KeyRange range) {
+        return !range.isUnbounded() && range.start().compareTo(range.end()) >= 0;
     }
 
     void clear() {
@@ -92,6 +101,15 @@ final class OrderedKeys {
             page = rest.next();
             at = 0;
             end = rest.hasNext() || range.isUnbounded() ? page.size() : below(page, range.end());
+        }
+
+        long countRest() {
+            long count = (long) end - at;
+            while (rest.hasNext()) {
+                turn();
+                count += end;
+            }
+            return count;
         }
 
         @Override

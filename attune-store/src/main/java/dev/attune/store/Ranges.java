@@ -29,9 +29,14 @@ final class Ranges {
         for (KeyHistory each : versions.in(range.range(), at)) {
             if (!versions.existsAt(each, at)) continue;
             count++;
-            if (count > most) continue;
-            KeyValue kv = values ? versions.at(each, at) : versions.withoutValueAt(each, at);
-            if (kv != null && passes(kv, range.filter())) found.add(kv);
+            if (count <= most) {
+                KeyValue kv = values ? versions.at(each, at) : versions.withoutValueAt(each, at);
+                if (kv != null && passes(kv, range.filter())) found.add(kv);
+            } else if (at >= versions.readRevision() && !range.range().isSingleKey()) {
+                // The rest is only counted, which the index can do for the newest state without looking at it.
+                count = versions.liveCount(range.range());
+                break;
+            }
         }
         sort(found, range.sort());
         boolean more = range.limit() > 0 && found.size() > range.limit();

@@ -87,6 +87,16 @@ public final class Store implements AutoCloseable {
         return state.versions().keyCount();
     }
 
+    /** About how much of the heap the index of those keys takes. */
+    public long indexBytes() {
+        return state.versions().indexBytes();
+    }
+
+    /** Whether the key has retained history, so that a change of it adds no key to the index. */
+    public boolean isIndexed(Bytes key) {
+        return state.versions().history(key) != null;
+    }
+
     /** The leases as of now, by id. */
     public Collection<Lease> leases() {
         return state.leases().all();

@@ -126,9 +126,8 @@ final class StoreState {
     /** Ends a load: what was found must be what was recorded. */
     void verify() {
         StateHash found = hash();
-        StateHash wanted = recorded == null ? found : recorded;
-        if (!found.equals(wanted))
-            throw new DamagedStateException("state hash: " + found + " (expected: " + wanted + ", as recorded)");
+        if (recorded != null && !found.equals(recorded))
+            throw new DamagedStateException("state hash: " + found + " (expected: " + recorded + ", as recorded)");
     }
 
     /** One branch per command kind. */

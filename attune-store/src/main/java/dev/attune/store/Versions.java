@@ -53,6 +53,10 @@ final class Versions {
         return forgottenBytes;
     }
 
+    long indexBytes() {
+        return index.heapBytes();
+    }
+
     int keyCount() {
         return index.size();
     }
@@ -64,6 +68,11 @@ final class Versions {
     /** The keys of {@code range} that live in the newest state, by key. */
     Iterable<KeyHistory> live(KeyRange range) {
         return index.live(range);
+    }
+
+    /** How many keys live in the newest state, in a range that is no single key. */
+    long liveCount(KeyRange range) {
+        return index.liveCount(range);
     }
 
     /** By key, all of {@code range} that lived at {@code at}, and maybe more: ask {@link #existsAt}. */

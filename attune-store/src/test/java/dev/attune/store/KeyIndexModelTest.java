@@ -73,6 +73,8 @@ final class KeyIndexModelTest {
 
     private void compare(KeyRange range) {
         assertThat(index.live(range)).extracting(KeyHistory::key).isEqualTo(living(range));
+        if (!range.isSingleKey())
+            assertThat(index.liveCount(range)).isEqualTo(living(range).size());
         assertThat(index.all(range))
                 .extracting(KeyHistory::key)
                 .isEqualTo(model.keySet().stream().filter(range::contains).toList());

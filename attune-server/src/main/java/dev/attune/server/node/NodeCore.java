@@ -117,7 +117,10 @@ public final class NodeCore implements AutoCloseable {
                 watches,
                 waiters,
                 threads,
-                new ReplicatedKeyspace.WriteRules(quarantine, new FullDiskRule(parts.room())));
+                new ReplicatedKeyspace.WriteRules(
+                        quarantine,
+                        new FullDiskRule(parts.room()),
+                        new FullHeapRule(host, FullHeapRule.indexBytesMax())));
         leases = new NodeLeases(host, log, peers, clock, threads.readers());
         Answers answers = new Answers(leases, parts.addresses());
         cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, quarantine, parts.networkId());

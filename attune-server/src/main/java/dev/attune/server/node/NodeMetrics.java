@@ -79,6 +79,11 @@ record NodeMetrics(
         Runtime jvm = Runtime.getRuntime();
         out.gauge("attune_heap_used_bytes", "Used heap", jvm.totalMemory() - jvm.freeMemory());
         out.gauge("attune_heap_max_bytes", "Largest heap", jvm.maxMemory());
+        out.gauge(
+                "attune_heap_index_bytes",
+                "Heap that the index of keys takes, about",
+                core.host().indexBytes());
+        out.gauge("attune_heap_index_max_bytes", "From there on new keys are refused", FullHeapRule.indexBytesMax());
     }
 
     /** What is removed meanwhile counts as nothing. */

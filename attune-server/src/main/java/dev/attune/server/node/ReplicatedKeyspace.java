@@ -51,12 +51,13 @@ final class ReplicatedKeyspace implements Keyspace {
     private final ScheduledExecutorService timer;
     private final Quarantine quarantine;
     private final FullDiskRule room;
+    private final FullHeapRule heap;
     private final SharedBarrier barrier;
     private final Histogram writeTimes = new Histogram();
     private final Admission admission = new Admission(IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX);
 
     /** What may forbid a write before it is proposed. */
-    record WriteRules(Quarantine quarantine, FullDiskRule room) {}
+    record WriteRules(Quarantine quarantine, FullDiskRule room, FullHeapRule heap) {}
 
     ReplicatedKeyspace(
             StateHost host,
@@ -75,6 +76,7 @@ final class ReplicatedKeyspace implements Keyspace {
         this.timer = threads.timer();
         this.quarantine = rules.quarantine();
         this.room = rules.room();
+        this.heap = rules.heap();
         this.barrier = new SharedBarrier(log, readers);
     }
 
@@ -154,6 +156,7 @@ final class ReplicatedKeyspace implements Keyspace {
         Command decoded = CommandCodec.decode(command);
         check(decoded);
         room.check(decoded);
+        heap.check(decoded);
         return admission.run(command.length, () -> log.propose(command));
     }
 
@@ -256,6 +259,7 @@ final class ReplicatedKeyspace implements Keyspace {
             LogStatus status = host.leading() ? null : log.status();
             if (status == null || status.isLeader()) {
                 room.check(asked);
+                heap.check(asked);
                 // The engine keeps the array it is given; a repeat needs its own.
                 return log.propose(command.clone());
             }

@@ -26,13 +26,20 @@ public final class StateHost implements StateMachine, AutoCloseable {
     private final HashTrail trail = new HashTrail();
     private volatile long revision;
     private volatile long appliedIndex;
+    private volatile long indexBytes;
     private volatile boolean leading;
 
     /** Takes ownership of the store. */
     public StateHost(Store store) {
         this.store = store;
-        this.revision = store.revision();
-        this.appliedIndex = store.appliedIndex();
+        publish();
+    }
+
+    /** Notes what others read without the lock. */
+    private void publish() {
+        appliedIndex = store.appliedIndex();
+        revision = store.revision();
+        indexBytes = store.indexBytes();
     }
 
     /** Hears of what happens to the state. Called on an engine thread: must not block. */
@@ -70,8 +77,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
                 trail.passed(entry.index(), store);
             }
             store.commit();
-            appliedIndex = store.appliedIndex();
-            revision = store.revision();
+            publish();
         } finally {
             lock.writeLock().unlock();
         }
@@ -95,8 +101,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         try {
             store.restore(snapshot);
             trail.clear();
-            appliedIndex = store.appliedIndex();
-            revision = store.revision();
+            publish();
         } finally {
             lock.writeLock().unlock();
         }
@@ -117,6 +122,11 @@ public final class StateHost implements StateMachine, AutoCloseable {
     /** This member's newest revision. */
     public long revision() {
         return revision;
+    }
+
+    /** About how much of the heap the index of keys takes. */
+    long indexBytes() {
+        return indexBytes;
     }
 
     /** Whether the engine last said that this member leads; only a hint. */

@@ -76,7 +76,10 @@ public final class History {
                     long keep = Duration.ofMinutes(settings.keepMinutes()).toMillis();
                     Marks marks = before.with(now, found.revision(), keep);
                     long oldest = Math.max(marks.revisionAt(now - keep), found.revision() - settings.keepRevisions());
-                    return remember(before, marks, stored).thenCompose(done -> compact(compacted.getAsLong(), oldest));
+                    // Also when the marks are refused for want of room, which is what forgetting gives.
+                    return remember(before, marks, stored)
+                            .exceptionally(nextTime -> null)
+                            .thenCompose(done -> compact(compacted.getAsLong(), oldest));
                 }));
     }
 

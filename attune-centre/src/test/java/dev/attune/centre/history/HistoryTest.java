@@ -73,6 +73,17 @@ final class HistoryTest {
     }
 
     @Test
+    void withoutRoom_historyIsStillForgotten() {
+        history.put(ADA, new HistorySettings(60, 5)).join();
+        long last = put(10);
+        keyspace.fill();
+
+        history.trim().join();
+
+        assertThat(readable(last - 6)).isFalse();
+    }
+
+    @Test
     void forget_leavesTheNewestStateOnly_alsoOverManySteps() {
         long old = put(5_000);
 

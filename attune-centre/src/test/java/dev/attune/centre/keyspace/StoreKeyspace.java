@@ -27,11 +27,17 @@ public final class StoreKeyspace implements Keyspace, AutoCloseable {
     private final WatchHub hub = new WatchHub(store);
     private final AtomicInteger watches = new AtomicInteger();
     private volatile boolean majorityLost;
+    private volatile boolean full;
     private long index;
 
     /** Whether linearizable reads and writes fail from now on. */
     public void majorityLost(boolean lost) {
         majorityLost = lost;
+    }
+
+    /** Has every change of keys refused for want of room from now on. */
+    public void fill() {
+        full = true;
     }
 
     /** How many watches are open. */
@@ -47,6 +53,7 @@ public final class StoreKeyspace implements Keyspace, AutoCloseable {
     public CompletableFuture<CommandResult> write(Command command) {
         return own(() -> {
             checkMajority();
+            if (full && command instanceof Command.Mutate) throw new AttuneException(ErrorCode.NO_SPACE, "full");
             CommandResult result = store.apply(++index, command);
             store.commit();
             step();

@@ -61,6 +61,8 @@ public final class ServerMain implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by the command-line library
     private CommandSpec spec;
 
+    private final Preparation preparation = Preparation.begin();
+
     private ServerMain() {}
 
     /** Exits 0 after a stop that was asked for, 2 for settings that are refused, 3 after a fatal error. */
@@ -91,6 +93,7 @@ public final class ServerMain implements Callable<Integer> {
             Optional<BackupOptions> backup = backups.options();
             Optional<ProviderOptions> provider = logins.provider();
             NodeOptions options = settings.nodeOptions();
+            preparation.await();
             if (settings.restore().isPresent())
                 tellRestored(Restore.into(options, settings.restore().get()), out);
             if (options.isWitness()) {

@@ -1,6 +1,7 @@
 package dev.attune.centre.http;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 final class PathTemplate implements Comparable<PathTemplate> {
     private final List<String> segments;
     private final boolean rest;
+    private final int[] ranks;
 
     PathTemplate(String template) {
         segments = List.of(template.substring(1).split("/", -1));
         rest = segments.get(segments.size() - 1).endsWith("*}");
+        ranks = new int[segments.size()];
+        for (int i = 0; i < ranks.length; i++) ranks[i] = rank(segments.get(i));
     }
 
     /** The raw (still encoded) parameters, or null when {@code path} does not match. */
@@ -38,11 +42,7 @@ final class PathTemplate implements Comparable<PathTemplate> {
     /** Literal segments come before parameters, and those before a rest, so that the most exact route wins. */
     @Override
     public int compareTo(PathTemplate other) {
-        for (int i = 0; i < Math.min(segments.size(), other.segments.size()); i++) {
-            int order = Integer.compare(rank(segments.get(i)), rank(other.segments.get(i)));
-            if (order != 0) return order;
-        }
-        return 0;
+        return Arrays.compare(ranks, other.ranks);
     }
 
     @Override

@@ -36,8 +36,9 @@ public final class RouteTable {
                 throw new IllegalArgumentException("route: " + route.method() + " " + route.path() + " twice");
         if (byOperationId.putIfAbsent(route.operationId(), route) != null)
             throw new IllegalArgumentException("operationId: " + route.operationId() + " twice");
-        entries.add(new Entry(template, route));
-        entries.sort(Comparator.comparing(Entry::template));
+        int place = entries.size();
+        while (place > 0 && entries.get(place - 1).template.compareTo(template) > 0) place--;
+        entries.add(place, new Entry(template, route));
         return this;
     }
 

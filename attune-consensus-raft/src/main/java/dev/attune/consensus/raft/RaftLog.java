@@ -7,9 +7,11 @@ import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.RpcRequests;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
+import com.google.protobuf.DescriptorProtos;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
@@ -27,6 +29,7 @@ import dev.attune.transport.PeerTransport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -126,6 +129,11 @@ public final class RaftLog implements ReplicatedLog {
         service.attach(node);
         transport.serve(SERVICE, service);
         transport.onDisconnect(this::disconnected);
+    }
+
+    /** Does the slow part of a process' first start ahead of it. Logs nothing. */
+    public static void loadLibrary() {
+        var unused = List.of(DescriptorProtos.getDescriptor(), RpcRequests.getDescriptor());
     }
 
     private static ThreadFactory threads(String name) {

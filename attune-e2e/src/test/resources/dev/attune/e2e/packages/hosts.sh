@@ -96,5 +96,5 @@ for step in /tmp/steps/*; do
   source "$step" > /tmp/step.log 2>&1
   echo "${step#* }: $((SECONDS - begun)) s"
 done
-grep -h event=stop-failed /tmp/host*/root/var/log/attune.log || true
+if grep -A 200 -h event=stop-failed /tmp/host*/root/var/log/attune.log; then exit 1; fi
 echo "followed to its end"

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 
 /** A system that can be started and driven. */
 interface Contender {
@@ -188,9 +189,7 @@ interface Contender {
                 syncLimit=5
                 maxClientCnxns=0
                 admin.enableServer=false
-                dataDir=%s
                 clientPortAddress=127.0.0.1
-                clientPort=%d
                 """;
 
         @Override
@@ -212,14 +211,20 @@ interface Contender {
             StringBuilder servers = new StringBuilder();
             int size = ports.size() / PORTS;
             for (int i = 0; size > 1 && i < size; i++)
-                servers.append("server.%d=127.0.0.1:%d:%d%n"
-                        .formatted(i + 1, ports.get(PORTS * i + 1), ports.get(PORTS * i + 2)));
+                servers.append(String.format(
+                        Locale.ROOT,
+                        "server.%d=127.0.0.1:%d:%d%n",
+                        i + 1,
+                        ports.get(PORTS * i + 1),
+                        ports.get(PORTS * i + 2)));
             List<List<String>> commands = new ArrayList<>();
             for (int i = 0; i < size; i++) {
                 Path data = Files.createDirectories(directory.resolve("n" + i));
                 Files.writeString(data.resolve("myid"), String.valueOf(i + 1));
                 Path file = directory.resolve("n" + i + ".cfg");
-                Files.writeString(file, CONFIGURATION.formatted(data, ports.get(PORTS * i)) + servers);
+                Files.writeString(
+                        file,
+                        CONFIGURATION + "dataDir=" + data + "\nclientPort=" + ports.get(PORTS * i) + "\n" + servers);
                 commands.add(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx512m",

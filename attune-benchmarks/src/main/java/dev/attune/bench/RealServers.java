@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The servers whose protocols the facades speak, one process each on loopback. Closing ends them. */
@@ -54,8 +55,12 @@ final class RealServers implements AutoCloseable {
     void consul(Path binary) throws IOException {
         int port = port(Dialect.CONSUL);
         String settings = "disable_update_check = true limits { http_max_conns_per_client = 20000 }"
-                + " ports { http = %d server = %d serf_lan = %d serf_wan = -1 dns = -1 grpc = -1 }"
-                        .formatted(port, port + 1, port + 2);
+                + String.format(
+                        Locale.ROOT,
+                        " ports { http = %d server = %d serf_lan = %d serf_wan = -1 dns = -1 grpc = -1 }",
+                        port,
+                        port + 1,
+                        port + 2);
         start(
                 Dialect.CONSUL,
                 List.of(

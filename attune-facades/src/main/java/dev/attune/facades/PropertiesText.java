@@ -1,5 +1,6 @@
 package dev.attune.facades;
 
+import java.util.Locale;
 import java.util.Map;
 
 /** Keys as a Java properties file, in their order. */
@@ -24,7 +25,7 @@ public final class PropertiesText {
             if (c == '\n') text.append("\\n");
             else if (c == '\r') text.append("\\r");
             else if (c == '\t') text.append("\\t");
-            else if (c < 0x20 || c > 0x7e) text.append(String.format("\\u%04X", (int) c));
+            else if (c < 0x20 || c > 0x7e) text.append(String.format(Locale.ROOT, "\\u%04X", (int) c));
             else if (c == '\\' || special.indexOf(c) >= 0) text.append('\\').append(c);
             else text.append(c);
         }

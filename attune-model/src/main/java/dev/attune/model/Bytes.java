@@ -3,6 +3,7 @@ package dev.attune.model;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * An immutable byte string, ordered as unsigned bytes (the order of keys in the store).
@@ -105,7 +106,7 @@ public final class Bytes implements Comparable<Bytes> {
         StringBuilder text = new StringBuilder(array.length + 2);
         for (byte b : array) {
             if (b >= 0x20 && b < 0x7f && b != '\\') text.append((char) b);
-            else text.append(String.format("\\x%02x", b));
+            else text.append(String.format(Locale.ROOT, "\\x%02x", b));
         }
         return text.toString();
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -108,7 +109,7 @@ class ManualExamplesTest {
                 .replaceAll("")
                 .replaceAll("(?m)^public ", "")
                 .replace("…", "");
-        return new Source(number, AROUND.formatted(imports, number, body));
+        return new Source(number, String.format(Locale.ROOT, AROUND, imports, number, body));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.attune.store;
 
+import java.util.Locale;
+
 /**
  * A 128-bit digest of the whole state, equal on every member that applied the same commands (G8). It is a sum over the
  * parts of the state, so it is kept incrementally and can be checked by a scan. It detects divergence and damage; it
@@ -8,6 +10,6 @@ package dev.attune.store;
 public record StateHash(long high, long low) {
     @Override
     public String toString() {
-        return String.format("%016x%016x", high, low);
+        return String.format(Locale.ROOT, "%016x%016x", high, low);
     }
 }

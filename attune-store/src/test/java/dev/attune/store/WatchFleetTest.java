@@ -6,6 +6,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,6 @@ final class WatchFleetTest {
     }
 
     private static Bytes key(int number) {
-        return Bytes.utf8(String.format("key-%06d", number));
+        return Bytes.utf8(String.format(Locale.ROOT, "key-%06d", number));
     }
 }

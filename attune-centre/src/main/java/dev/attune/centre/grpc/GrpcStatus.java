@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /** How a call ended, as gRPC's trailers say it. */
@@ -83,7 +84,7 @@ public final class GrpcStatus {
         StringBuilder escaped = new StringBuilder(text.length() + 16);
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
             if (each >= 0x20 && each < 0x7f && each != '%') escaped.append((char) each);
-            else escaped.append(String.format("%%%02X", each));
+            else escaped.append(String.format(Locale.ROOT, "%%%02X", each));
         }
         return escaped.toString();
     }

@@ -151,7 +151,13 @@ final class RolloutView {
             int count = each.getValue().asInt();
             int full = (int) Math.round((double) BAR * count / targets);
             shown.add(String.format(
-                    "  %-9s %s%s %d/%d", each.getKey(), "█".repeat(full), "░".repeat(BAR - full), count, targets));
+                    Locale.ROOT,
+                    "  %-9s %s%s %d/%d",
+                    each.getKey(),
+                    "█".repeat(full),
+                    "░".repeat(BAR - full),
+                    count,
+                    targets));
         }
         String reason = rollout.path("reason").asText();
         if (!reason.isEmpty()) shown.add("  " + reason);

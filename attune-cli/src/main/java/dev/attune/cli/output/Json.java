@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Locale;
 import java.util.StringJoiner;
 
 /** JSON in and out. What it writes cannot drive a terminal and still parses to the same values. */
@@ -69,7 +70,7 @@ public final class Json {
             char c = json.charAt(i);
             boolean structural = c == '\n' || c == '\r';
             if (structural || SafeText.of(String.valueOf(c)).charAt(0) == c) escaped.append(c);
-            else escaped.append(String.format("\\u%04x", (int) c));
+            else escaped.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
         }
         return escaped.toString();
     }

@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -129,8 +130,8 @@ final class SnapshotStore {
     void save(Saved saved) throws IOException {
         write(
                 name,
-                directory.resolve(
-                        String.format("%s.%016x%s", name, saved.state().revision(), SUFFIX)),
+                directory.resolve(String.format(
+                        Locale.ROOT, "%s.%016x%s", name, saved.state().revision(), SUFFIX)),
                 encoded(new Encoder(4096), saved));
         List<Path> all = withSuffix(name + ".", SUFFIX);
         for (int i = GENERATIONS; i < all.size(); i++) Files.deleteIfExists(all.get(i));

@@ -1,5 +1,6 @@
 package dev.attune.config.edit;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Pieces of texts. */
@@ -55,7 +56,7 @@ final class Splice {
                 case '\r' -> out.append("\\r");
                 case '\t' -> out.append("\\t");
                 default -> {
-                    if (c < 0x20 || c == 0x7f) out.append(String.format("\\u%04x", (int) c));
+                    if (c < 0x20 || c == 0x7f) out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
                     else out.append(c);
                 }
             }

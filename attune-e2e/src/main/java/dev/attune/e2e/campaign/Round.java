@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -135,7 +136,7 @@ final class Round {
             for (String ended : centre.startEnded()) told.accept(ended + " had ended by itself and was started again");
             if (System.nanoTime() < next) continue;
             next += PROGRESS_NANOS;
-            told.accept(String.format("%,d calls", load.figures().calls()));
+            told.accept(String.format(Locale.ROOT, "%,d calls", load.figures().calls()));
         }
         faults.putAll(nemesis.finish());
         figures = load.figures();

@@ -2,6 +2,7 @@ package dev.attune.e2e.workload;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The keys that recorded clients meet on.
@@ -19,7 +20,7 @@ public record KeySet(String prefix, List<String> keys, List<List<String>> groups
     /** {@code count} keys below {@code prefix}, in groups of {@code group}. */
     public static KeySet of(String prefix, int count, int group) {
         List<String> keys = new ArrayList<>();
-        for (int i = 0; i < count; i++) keys.add(String.format("%sk%03d", prefix, i));
+        for (int i = 0; i < count; i++) keys.add(String.format(Locale.ROOT, "%sk%03d", prefix, i));
         List<List<String>> groups = new ArrayList<>();
         for (int first = 0; first + group <= count; first += group)
             groups.add(List.copyOf(keys.subList(first, first + group)));

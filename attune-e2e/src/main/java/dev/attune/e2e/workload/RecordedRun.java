@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * All that was recorded of one run.
@@ -88,7 +89,12 @@ public record RecordedRun(List<Call> calls, List<LogEntry> log, List<WatchHistor
     /** One line for people. */
     public String summary() {
         return String.format(
+                Locale.ROOT,
                 "%d calls, %d answered, %d writes acknowledged, %d revisions, %d watches",
-                calls.size(), answered(), acknowledgedWrites(), log.size(), watches.size());
+                calls.size(),
+                answered(),
+                acknowledgedWrites(),
+                log.size(),
+                watches.size());
     }
 }

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -123,6 +124,7 @@ class EtcdDifferentialIT {
                 Object actual = i < follower.events.size() ? follower.events.get(i) : "no more events";
                 if (!expected.equals(actual)) {
                     fail(String.format(
+                            Locale.ROOT,
                             "seed %d, %s at revision %d, compacted %d, event %d of %d and %d%n etcd:   %s%n attune: %s",
                             SEED,
                             follower.spec,
@@ -170,7 +172,13 @@ class EtcdDifferentialIT {
                             Answers.comparable(request, actual.result()));
             if (!same) {
                 fail(String.format(
-                        "seed %d, request %d: %s%n etcd:   %s%n attune: %s", SEED, i, request, expected, actual));
+                        Locale.ROOT,
+                        "seed %d, request %d: %s%n etcd:   %s%n attune: %s",
+                        SEED,
+                        i,
+                        request,
+                        expected,
+                        actual));
             }
         }
     }

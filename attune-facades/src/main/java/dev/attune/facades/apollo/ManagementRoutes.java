@@ -27,6 +27,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,8 +39,9 @@ final class ManagementRoutes implements Routes {
     private static final String NAMESPACES = PREFIX + "v1/envs/{env}/apps/{app}/clusters/{cluster}/namespaces";
     private static final String NAMESPACE = NAMESPACES + "/{namespace}";
     private static final String PRODUCTION = "PRO";
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxx").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                    "yyyy-MM-dd'T'HH:mm:ss.SSSxx", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     private final String environment;
     private final Files files;

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,7 +59,7 @@ class ConfigSessionTest {
     }
 
     private void awaitSaved(long revision) {
-        String name = String.format("%016x.snapshot", revision);
+        String name = String.format(Locale.ROOT, "%016x.snapshot", revision);
         await().until(() -> {
             String[] all = directory.toFile().list();
             return all != null && List.of(all).stream().anyMatch(each -> each.endsWith(name));

@@ -1,5 +1,7 @@
 package dev.attune.simulator.history;
 
+import java.util.Locale;
+
 /**
  * One call of one client.
  *
@@ -16,6 +18,7 @@ public record Call(int process, long index, Action action, long invokedAt, Compl
     @Override
     public String toString() {
         String end = completion.at() == Long.MAX_VALUE ? "…" : Long.toString(completion.at() / 1_000);
-        return String.format("p%d/%d [%d..%s µs] %s ⇒ %s", process, index, invokedAt / 1_000, end, action, completion);
+        return String.format(
+                Locale.ROOT, "p%d/%d [%d..%s µs] %s ⇒ %s", process, index, invokedAt / 1_000, end, action, completion);
     }
 }

@@ -44,14 +44,15 @@ final class Report {
                 .forEach((name, count) -> text.append(String.format(Locale.ROOT, "  %-44s %,12d%n", name, count)));
         List<String> unreached = summary.unreached();
         text.append(String.format("%nnot reached: %s%n", unreached.isEmpty() ? "none" : String.join(", ", unreached)));
-        text.append(String.format("seeds whose order was not decided: %d%n", summary.undecided()));
-        text.append(String.format("violations: %d%n", summary.failures().size()));
+        text.append(String.format(Locale.ROOT, "seeds whose order was not decided: %d%n", summary.undecided()));
+        text.append(String.format(
+                Locale.ROOT, "violations: %d%n", summary.failures().size()));
         return text.toString();
     }
 
     static String failure(SeedResult result, SimulatedWorld world) {
         StringBuilder text = new StringBuilder();
-        text.append(String.format("seed %d: %s%n", result.seed(), message(result)));
+        text.append(String.format(Locale.ROOT, "seed %d: %s%n", result.seed(), message(result)));
         for (String line : result.last()
                 .subList(Math.max(0, result.last().size() - 40), result.last().size()))
             text.append("    ").append(line).append(System.lineSeparator());
@@ -96,7 +97,7 @@ final class Report {
     }
 
     static String hash(SeedResult result) {
-        return String.format("%016x", result.traceHash());
+        return String.format(Locale.ROOT, "%016x", result.traceHash());
     }
 
     private static String message(SeedResult result) {

@@ -3,6 +3,7 @@ package dev.attune.simulator.time;
 import dev.attune.simulator.chance.Chance;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ public final class Trace {
     private record Note(long at, String where, String what, long first, long second) {
         @Override
         public String toString() {
-            return String.format("%,12d µs  %-8s %-28s %d %d", at, where, what, first, second);
+            return String.format(Locale.ROOT, "%,12d µs  %-8s %-28s %d %d", at, where, what, first, second);
         }
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
@@ -62,7 +63,7 @@ public final class Nemesis {
                 done.merge(kind, 1, Integer::sum);
             }
             double seconds = (System.nanoTime() - begun) / 1e9;
-            told.accept(String.format("%s %s, %.1f s", kind, hit, seconds));
+            told.accept(String.format(Locale.ROOT, "%s %s, %.1f s", kind, hit, seconds));
         } catch (IOException | TimeoutException | RuntimeException e) {
             told.accept(kind + " was not done: " + e);
         }

@@ -4,6 +4,7 @@ import dev.attune.e2e.workload.KeySet;
 import dev.attune.simulator.history.Call;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Keys that are used for some hundred calls each and never again, so that each history is short enough to be judged. */
 final class Generation {
@@ -24,7 +25,7 @@ final class Generation {
     }
 
     private static String prefix(int number) {
-        return ROOT + String.format("%0" + DIGITS + "d/", number);
+        return ROOT + String.format(Locale.ROOT, "%0" + DIGITS + "d/", number);
     }
 
     /** The number of the generation that a key belongs to. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What stands between a host and others for a while: a table of packet filter rules in the host's namespace. It stands
@@ -45,9 +46,17 @@ public final class Wall implements AutoCloseable {
     /** This one connection goes silent; others between the same hosts are not touched. */
     Wall silence(Connections.Connection one) {
         arriving.add(String.format(
-                "ip saddr %s tcp sport %d tcp dport %d drop", one.remote(), one.remotePort(), one.localPort()));
+                Locale.ROOT,
+                "ip saddr %s tcp sport %d tcp dport %d drop",
+                one.remote(),
+                one.remotePort(),
+                one.localPort()));
         leaving.add(String.format(
-                "ip daddr %s tcp sport %d tcp dport %d drop", one.remote(), one.localPort(), one.remotePort()));
+                Locale.ROOT,
+                "ip daddr %s tcp sport %d tcp dport %d drop",
+                one.remote(),
+                one.localPort(),
+                one.remotePort()));
         return this;
     }
 

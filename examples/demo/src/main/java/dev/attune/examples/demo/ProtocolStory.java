@@ -59,7 +59,8 @@ final class ProtocolStory {
 
     /** Makes the flag, and has the services import it after this release of their file; gives the flag's release. */
     long prepare(long release) throws InterruptedException {
-        long flags = centre.publish(FILE, FLAGS.formatted(15), "the discount as a flag", 0, patience.deadlineNanos());
+        long flags = centre.publish(
+                FILE, String.format(Locale.ROOT, FLAGS, 15), "the discount as a flag", 0, patience.deadlineNanos());
         centre.publish(IMPORTING, "take the discount from the flag", release, patience.deadlineNanos());
         return flags;
     }
@@ -70,7 +71,7 @@ final class ProtocolStory {
         for (Reader each : readers) await(each, "15");
 
         System.out.println("one file for the clients of every centre: " + FILE + ", discount 15 % → 25 %");
-        centre.publish(FILE, FLAGS.formatted(25), "for everybody", flags, patience.deadlineNanos());
+        centre.publish(FILE, String.format(Locale.ROOT, FLAGS, 25), "for everybody", flags, patience.deadlineNanos());
         for (Reader each : readers) {
             await(each, "25");
             System.out.printf(

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,7 +54,7 @@ class ManualExamplesTest {
             import org.springframework.stereotype.*;
             import org.springframework.validation.annotation.Validated;
             %s
-            class Example%d {
+            class Example%s {
                 record Pool(int size) {}
                 interface Resizable {
                     Optional<String> canBecome(ConfigChange change);
@@ -109,7 +108,7 @@ class ManualExamplesTest {
                 .replaceAll("")
                 .replaceAll("(?m)^public ", "")
                 .replace("…", "");
-        return new Source(number, String.format(Locale.ROOT, AROUND, imports, number, body));
+        return new Source(number, AROUND.formatted(imports, number, body));
     }
 
     @Test

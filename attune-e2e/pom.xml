@@ -15,6 +15,8 @@
   <properties>
     <!-- Tests that only run when asked for: those tagged so. -->
     <attune.e2e.excludedGroups>faults | campaign</attune.e2e.excludedGroups>
+    <!-- The work is done in other processes, which an optimising compiler would take the cores from. -->
+    <attune.test.jvmFlags>-Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Djdk.serialFilter=!*</attune.test.jvmFlags>
   </properties>
 
   <dependencies>

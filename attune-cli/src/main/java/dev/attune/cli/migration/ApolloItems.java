@@ -61,7 +61,7 @@ final class ApolloItems {
         var text = new StringBuilder();
         for (JsonNode each : ordered) {
             String key = each.path("key").asText("");
-            String comment = each.path("comment").asText("");
+            String comment = each.path("comment").asText("").replace('\0', ' ');
             if (!comment.isBlank()) comment(text, comment);
             else if (key.isEmpty()) text.append('\n');
             if (!key.isEmpty())

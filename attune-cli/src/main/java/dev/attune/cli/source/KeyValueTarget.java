@@ -55,6 +55,9 @@ public final class KeyValueTarget {
                 case ' ' -> escaped.append(key || i == 0 ? "\\ " : " ");
                 case '=', ':' -> escaped.append(key ? "\\" : "").append(c);
                 case '#', '!' -> escaped.append(i == 0 ? "\\" : "").append(c);
+                // As they are, these would pass for signs of another encoding.
+                case '\0' -> escaped.append("\\u0000");
+                case '\uFEFF' -> escaped.append("\\uFEFF");
                 default -> escaped.append(c);
             }
         }

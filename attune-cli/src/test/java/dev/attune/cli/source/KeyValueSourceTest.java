@@ -136,6 +136,13 @@ final class KeyValueSourceTest {
                 .isEqualTo(keys);
     }
 
+    @Test
+    void zeroAndByteOrderMark_writtenAsProperties_readBackTheSame() {
+        for (Map<String, String> keys : List.of(Map.of("a", "\0"), Map.of("\uFEFFa", "1")))
+            assertThat(KeyValueSource.PROPERTIES.read(KeyValueTarget.write(keys, "a.properties")))
+                    .isEqualTo(keys);
+    }
+
     @Property(tries = 300)
     void keysWrittenAsJson_readBackTheSame(@ForAll("keys") Map<String, String> keys) {
         assertThat(KeyValueSource.JSON.read(KeyValueTarget.write(keys, "a.json")))

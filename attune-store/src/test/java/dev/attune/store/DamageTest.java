@@ -108,7 +108,7 @@ final class DamageTest {
         assertRefused(swapped);
     }
 
-    @Property(tries = 2000)
+    @Property(tries = 2000, seed = "4711")
     void randomBytesAsCommand_neverThrowAndChangeNothing(@ForAll byte[] command) {
         Store store = filled();
         StateHash before = store.stateHash();
@@ -119,7 +119,7 @@ final class DamageTest {
         assertThat(store.appliedIndex()).isEqualTo(1000);
     }
 
-    @Property(tries = 3000)
+    @Property(tries = 3000, seed = "4711")
     void mutatedCommand_neverThrows(@ForAll long seed) {
         Random random = new Random(seed);
         byte[] command = CommandCodec.encode(new RandomCommands(seed).command(9));

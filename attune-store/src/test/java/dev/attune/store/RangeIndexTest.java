@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 final class RangeIndexTest {
     private record Element(KeyRange range, int number) {}
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "4711")
     void randomRanges_areFoundByTheKeysTheyHold(@ForAll long seed) {
         Random random = new Random(seed);
         RandomCommands ranges = new RandomCommands(seed);

@@ -22,7 +22,7 @@ import net.jqwik.api.Property;
 final class StoreModelTest {
     private static final int COMMANDS = 150;
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "4711")
     @Label("every result, read, lease and revision equals the model's (G1, G2)")
     void randomCommands_equalTheModel(@ForAll long seed) {
         RandomCommands random = new RandomCommands(seed);
@@ -49,7 +49,7 @@ final class StoreModelTest {
         }
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "4711")
     @Label("G8: replay, reopen and restore give the same state hash and the same answers")
     void sameCommands_giveTheSameState(@ForAll long seed) throws IOException {
         RandomCommands random = new RandomCommands(seed);

@@ -12,7 +12,7 @@ import net.jqwik.api.Property;
 
 /** Watches under random commands, compactions, slow sinks and late starts see what the model says. */
 final class WatchModelTest {
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "4711")
     @Label("W1-W6, W8, W9, W11: each watcher sees exactly its events, or is told that they were compacted")
     void randomWatchers_seeExactlyTheirEvents(@ForAll long seed) {
         RandomCommands random = new RandomCommands(seed);

@@ -33,7 +33,7 @@ final class UnifiedDiffTest {
         assertThat(UnifiedDiff.of("a", "x", "b", "x\n")).contains("only line ends differ");
     }
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "4711")
     void difference_appliedToTheOldText_givesTheNewOne(
             @ForAll @Size(max = 40) List<@IntRange(max = 4) Integer> old,
             @ForAll @Size(max = 40) List<@IntRange(max = 4) Integer> fresh) {

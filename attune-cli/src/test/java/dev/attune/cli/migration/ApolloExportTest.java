@@ -124,7 +124,7 @@ final class ApolloExportTest {
                 .isEqualTo(Map.of("base/team.db.properties", Json.object().put("public", true)));
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "4711")
     void anyItem_keepsItsKeyAndValue(
             @ForAll @NotBlank @Size(max = 20) String key,
             @ForAll @Size(max = 30) String value,

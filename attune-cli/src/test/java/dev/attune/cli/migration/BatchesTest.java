@@ -24,7 +24,7 @@ final class BatchesTest {
     }
 
     /** Each file imports an earlier one or none, and they are given in any order. */
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "4711")
     void whatAFileImports_isReleasedWithItOrBefore(
             @ForAll @Size(min = 1, max = 150) List<@IntRange(min = 0, max = 149) Integer> imports, @ForAll long order) {
         Map<Coordinate, byte[]> files = new LinkedHashMap<>();

@@ -29,13 +29,13 @@ final class SafeTextTest {
         assertThat(SafeText.of("denied\rgranted")).isEqualTo("denied\uFFFDgranted");
     }
 
-    @Property
+    @Property(seed = "4711")
     void anyText_holdsNoControlCharacters(@ForAll String text) {
         assertThat(SafeText.of(text).replace("\n", "").replace("\t", "").replace("\r", ""))
                 .doesNotMatch("(?s).*[\\x00-\\x1F\\x7F-\\x9F].*");
     }
 
-    @Property
+    @Property(seed = "4711")
     void anyTextAsJson_isSafeAndParsesToItself(@ForAll String text) {
         String json = Json.line(Json.object().put("text", text));
 

@@ -20,7 +20,7 @@ final class DotenvLineTest {
         assertThat(DotenvLine.isClear("C:\\")).isFalse();
     }
 
-    @Property
+    @Property(seed = "4711")
     void anyValue_isReadBackByOurOwnImport(
             @ForAll @StringLength(max = 12) @Chars({'a', ' ', '\'', '"', '\\', '$', '`', '#', '\n', '=', 'ü'})
                     String value) {

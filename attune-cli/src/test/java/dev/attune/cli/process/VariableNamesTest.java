@@ -27,7 +27,7 @@ final class VariableNamesTest {
         assertThat(VariableNames.of(Map.of("max-size", "5"), "")).isEqualTo(Map.of("MAX_SIZE", "5"));
     }
 
-    @Property
+    @Property(seed = "4711")
     void anyKey_becomesANameThatShellsAccept(@ForAll @StringLength(min = 1, max = 30) String key) {
         assertThat(VariableNames.of(key)).matches("[A-Z_][A-Z0-9_]*");
     }

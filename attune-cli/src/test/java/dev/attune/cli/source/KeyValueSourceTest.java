@@ -130,7 +130,7 @@ final class KeyValueSourceTest {
                         KeyValueSource.PROPERTIES);
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "4711")
     void keysWrittenAsProperties_readBackTheSame(@ForAll("keys") Map<String, String> keys) {
         assertThat(KeyValueSource.PROPERTIES.read(KeyValueTarget.write(keys, "a.properties")))
                 .isEqualTo(keys);
@@ -143,13 +143,13 @@ final class KeyValueSourceTest {
                     .isEqualTo(keys);
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "4711")
     void keysWrittenAsJson_readBackTheSame(@ForAll("keys") Map<String, String> keys) {
         assertThat(KeyValueSource.JSON.read(KeyValueTarget.write(keys, "a.json")))
                 .isEqualTo(keys);
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "4711")
     void keysWrittenAsYaml_readBackTheSame(@ForAll("keys") Map<String, String> keys) {
         assertThat(KeyValueSource.YAML.read(KeyValueTarget.write(keys, "a.yaml")))
                 .isEqualTo(keys);

@@ -11,7 +11,7 @@ import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 
 class RequestIdsTest {
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "4711")
     @Label("G4: completedBelow is the lowest unanswered sequence, in whatever order answers come")
     void answersInAnyOrder_completedBelowIsLowestOpen(@ForAll long seed) {
         Random random = new Random(seed);

@@ -99,7 +99,7 @@ final class PlaceholdersTest {
                 .hasSize(200_000);
     }
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "4711")
     void text_standsForItself(@ForAll @CharRange(from = '$', to = '%') String dollars, @ForAll String text) {
         String any = dollars + "{" + text + "$" + dollars + "{host}";
 

@@ -9,7 +9,7 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class KeyRangeTest {
-    @Property
+    @Property(seed = "4711")
     void prefix_containsExactlyTheKeysThatStartWithIt(
             @ForAll @Size(max = 4) byte[] prefix, @ForAll @Size(min = 1, max = 6) byte[] key) {
         KeyRange range = KeyRange.prefix(Bytes.copyOf(prefix));
@@ -36,7 +36,7 @@ class KeyRangeTest {
         assertThat(range.contains(Bytes.utf8("ab"))).isFalse();
     }
 
-    @Property
+    @Property(seed = "4711")
     void userPart_holdsTheUserKeysOfTheRangeAndNoSystemKey(
             @ForAll @Size(max = 3) byte[] start,
             @ForAll @Size(max = 3) byte[] end,

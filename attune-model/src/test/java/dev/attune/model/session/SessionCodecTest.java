@@ -116,7 +116,7 @@ class SessionCodecTest {
         assertThatThrownBy(() -> ClientFrameCodec.decode(new Decoder(longer))).isInstanceOf(MalformedException.class);
     }
 
-    @Property
+    @Property(seed = "4711")
     void anyBytes_areAFrameOrMalformed(@ForAll @Size(max = 200) byte[] input) {
         try {
             FrameBatch.read(input, 0, input.length, ClientFrameCodec::decode);
@@ -130,7 +130,7 @@ class SessionCodecTest {
         }
     }
 
-    @Property
+    @Property(seed = "4711")
     void batch_readsBackInOrder(@ForAll @Size(max = 50) List<@LongRange(min = 0) Long> ids) {
         Encoder message = new Encoder();
         for (long id : ids) FrameBatch.append(message, ClientFrameCodec.encode(new ClientFrame.Ping(id)));

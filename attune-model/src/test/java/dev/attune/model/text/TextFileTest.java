@@ -98,7 +98,7 @@ final class TextFileTest {
                     .hasMessageNotContaining("t1k");
     }
 
-    @Property
+    @Property(seed = "4711")
     void everyBytes_areReadOrRefusedAndWrittenBackAlike(@ForAll byte[] bytes) {
         TextFile file;
         try {

@@ -22,7 +22,7 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class KvCodecTest {
-    @Property
+    @Property(seed = "4711")
     void operation_survivesARoundTrip(@ForAll("operations") Operation operation) {
         Decoder in = new Decoder(KvCodec.write(new Encoder(), operation).toBytes());
 
@@ -30,7 +30,7 @@ class KvCodecTest {
         in.expectEnd();
     }
 
-    @Property
+    @Property(seed = "4711")
     void result_survivesARoundTrip(@ForAll("results") OperationResult result) {
         Decoder in = new Decoder(KvCodec.write(new Encoder(), result).toBytes());
 
@@ -38,7 +38,7 @@ class KvCodecTest {
         in.expectEnd();
     }
 
-    @Property
+    @Property(seed = "4711")
     void arbitraryBytes_areDecodedOrRefused_neverAnythingElse(@ForAll @Size(max = 200) byte[] bytes) {
         assertOnlyMalformed(() -> KvCodec.readOperation(new Decoder(bytes)));
         assertOnlyMalformed(() -> KvCodec.readResult(new Decoder(bytes)));
@@ -46,7 +46,7 @@ class KvCodecTest {
         assertOnlyMalformed(() -> KvCodec.readRequestId(new Decoder(bytes)));
     }
 
-    @Property
+    @Property(seed = "4711")
     void cutOperation_isRefused(@ForAll("operations") Operation operation) {
         byte[] whole = KvCodec.write(new Encoder(), operation).toArray();
 
@@ -73,7 +73,7 @@ class KvCodecTest {
         assertThatThrownBy(() -> new Decoder(bytes).bytes()).hasMessageContaining("expected: 0..0");
     }
 
-    @Property
+    @Property(seed = "4711")
     void requestIdAndEvent_surviveARoundTrip(@ForAll("keyValues") KeyValue kv, @ForAll long clientId) {
         RequestId id = new RequestId(clientId == 0 ? 1 : clientId, 7, 3);
         Encoder out = new Encoder();

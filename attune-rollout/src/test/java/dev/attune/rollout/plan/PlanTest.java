@@ -32,7 +32,7 @@ final class PlanTest {
         assertThat(Quorum.percent(50).needed(1_000_000)).isEqualTo(500_000);
     }
 
-    @Property
+    @Property(seed = "4711")
     @Label("a quorum that was reached can never become unreachable by those who did not go along")
     void reached_and_unreachable_exclude_each_other(
             @ForAll @IntRange(min = 1, max = 10_000) int basisPoints,

@@ -20,6 +20,12 @@
   </properties>
 
   <dependencies>
+    <!-- Only for the order of a parallel build: tests install the packages and start the distribution. -->
+    <dependency>
+      <groupId>dev.attune</groupId><artifactId>attune-packages</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-server</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-cli</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-simulator</artifactId></dependency>

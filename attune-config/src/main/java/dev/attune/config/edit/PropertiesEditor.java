@@ -103,6 +103,9 @@ final class PropertiesEditor implements KeyEditor {
                 case '\f' -> out.append("\\f");
                 case ' ' -> out.append(isKey || i == 0 ? "\\ " : " ");
                 case '=', ':', '#', '!' -> out.append(isKey ? "\\" : "").append(c);
+                // As they are, these would pass for signs of another encoding.
+                case '\0' -> out.append("\\u0000");
+                case '\uFEFF' -> out.append("\\uFEFF");
                 default -> out.append(c);
             }
         }

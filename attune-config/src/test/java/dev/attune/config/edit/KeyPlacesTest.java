@@ -125,4 +125,12 @@ final class KeyPlacesTest {
     private static String value(String file, Bytes text, String key) {
         return String.valueOf(Objects.requireNonNull(Documents.keys(file, text)).get(key));
     }
+
+    @Test
+    void zeroAndByteOrderMark_setInProperties_areReadBack() {
+        assertThat(value("a.properties", set("a.properties", "", "a", "\0"), "a"))
+                .isEqualTo("\0");
+        assertThat(value("a.properties", set("a.properties", "", "\uFEFFa", "1"), "\uFEFFa"))
+                .isEqualTo("1");
+    }
 }

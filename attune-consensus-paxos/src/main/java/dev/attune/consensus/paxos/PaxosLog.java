@@ -334,30 +334,27 @@ public final class PaxosLog implements ReplicatedLog {
     }
 
     private void write(ApplyLoop.Frozen frozen, CompletableFuture<Long> result) {
-        // One at a time, as the files want it.
-        synchronized (storage) {
-            try (StateMachine.Frozen state = frozen.view()) {
-                long index = state.index();
-                List<Long> present = storage.snapshots().list();
-                long newest = present.isEmpty() ? 0 : present.get(0);
-                if (index > newest) {
-                    DiskRoom room = DiskRoom.at(options.directory());
-                    storage.snapshots().write(new SnapshotHeader(options.group(), index, frozen.round()), out -> {
-                        MemberStorage.configuration(frozen.configuration(), out);
-                        state.writeTo(room.sparing(out));
-                    });
-                    storage.snapshots().prune(SNAPSHOTS_KEPT);
-                    // What lies between the last two stays, for followers that lag a little.
-                    loop.submit(new Input.SnapshotTaken(index, newest));
-                } else {
-                    // Asked for again without anything new: the log before it is not wanted any more.
-                    loop.submit(new Input.SnapshotTaken(newest, newest));
-                }
-                result.complete(index);
-            } catch (IOException | RuntimeException e) {
-                // Nothing is lost but the cut of the log; the next snapshot tries again.
-                result.completeExceptionally(new AttuneException(ErrorCode.INTERNAL, "snapshot: " + e.getMessage(), e));
+        try (StateMachine.Frozen state = frozen.view()) {
+            long index = state.index();
+            List<Long> present = storage.snapshots().list();
+            long newest = present.isEmpty() ? 0 : present.get(0);
+            if (index > newest) {
+                DiskRoom room = DiskRoom.at(options.directory());
+                storage.snapshots().write(new SnapshotHeader(options.group(), index, frozen.round()), out -> {
+                    MemberStorage.configuration(frozen.configuration(), out);
+                    state.writeTo(room.sparing(out));
+                });
+                storage.snapshots().prune(SNAPSHOTS_KEPT);
+                // What lies between the last two stays, for followers that lag a little.
+                loop.submit(new Input.SnapshotTaken(index, newest));
+            } else {
+                // Asked for again without anything new: the log before it is not wanted any more.
+                loop.submit(new Input.SnapshotTaken(newest, newest));
             }
+            result.complete(index);
+        } catch (IOException | RuntimeException e) {
+            // Nothing is lost but the cut of the log; the next snapshot tries again.
+            result.completeExceptionally(new AttuneException(ErrorCode.INTERNAL, "snapshot: " + e.getMessage(), e));
         }
     }
 

@@ -8,12 +8,6 @@ import java.util.List;
 public final class NumberedNames {
     private NumberedNames() {}
 
-    /** The number, which is not negative, with zeros before it up to {@code width}. */
-    public static String padded(long number, int width) {
-        String digits = Long.toString(number);
-        return "0".repeat(Math.max(0, width - digits.length())) + digits;
-    }
-
     /**
      * Renames the files with this prefix whose numbers are in other digits, as commit 0c429f6 wrote them on a host set to Persian,
      * Arabic or Bengali. Nothing is replaced.

@@ -1,7 +1,7 @@
 package dev.attune.storage.log;
 
-import dev.attune.storage.disk.NumberedNames;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ record SegmentHeader(long number, long fileBytes, int salt, int chain, long prev
     private static final String SUFFIX = ".segment";
 
     static String fileName(long number) {
-        return PREFIX + NumberedNames.padded(number, 10) + SUFFIX;
+        return PREFIX + String.format(Locale.ROOT, "%010d", number) + SUFFIX;
     }
 
     /** The number in a segment's file name, or -1 when {@code name} is not one. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
@@ -93,7 +94,7 @@ public final class SnapshotFiles {
 
     /** The file of a snapshot; its bytes are what {@link #adopt} takes. */
     public Path path(long index) {
-        return directory.resolve(PREFIX + NumberedNames.padded(index, 19));
+        return directory.resolve(PREFIX + String.format(Locale.ROOT, "%019d", index));
     }
 
     /** Deletes all but the newest {@code keep}. */

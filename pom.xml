@@ -11,6 +11,7 @@
   <description>A distributed, dynamic configuration centre for the JVM world.</description>
 
   <modules>
+    <module>attune-ports</module>
     <module>attune-model</module>
     <module>attune-store</module>
     <module>attune-consensus</module>
@@ -127,6 +128,7 @@
       <dependency><groupId>dev.attune</groupId><artifactId>attune-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-simulator</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.attune</groupId><artifactId>attune-ports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-example-demo</artifactId><version>${project.version}</version></dependency>

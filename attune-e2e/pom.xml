@@ -31,6 +31,7 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-simulator</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-tuning</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-ports</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-store</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-testkit</artifactId><scope>test</scope></dependency>

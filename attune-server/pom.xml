@@ -36,6 +36,7 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-ports</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <profiles>

@@ -1,10 +1,10 @@
 package dev.attune.bench;
 
+import dev.attune.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -44,7 +44,7 @@ final class Cluster implements AutoCloseable {
         Path directory = Files.createTempDirectory(parent, contender.name() + "-");
         Cluster cluster = new Cluster(contender, directory);
         try {
-            List<Integer> ports = freePorts(size * Contender.PORTS);
+            List<Integer> ports = Ports.free(size * Contender.PORTS);
             long begun = System.nanoTime();
             Runtime.getRuntime().addShutdownHook(cluster.atExit);
             cluster.commands.addAll(contender.commands(ports, directory));
@@ -226,21 +226,6 @@ final class Cluster implements AutoCloseable {
             }
         }
         return kibibytes / 1024.0;
-    }
-
-    static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            List<Integer> ports = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                sockets.add(socket);
-                ports.add(socket.getLocalPort());
-            }
-            return ports;
-        } finally {
-            for (ServerSocket socket : sockets) socket.close();
-        }
     }
 
     @Override

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.cli.output.Terminal;
+import dev.attune.ports.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -258,14 +258,14 @@ final class AttuneCliTest {
     @Test
     void nodeThatIsDown_isPassedOverForTheNext() throws IOException {
         answer(200, "{\"files\":[]}");
-        String down = "http://127.0.0.1:" + unusedPort();
+        String down = "http://127.0.0.1:" + Ports.free();
 
         assertThat(run("", "list", "e/a", "--endpoints", down + "," + url())).isZero();
     }
 
     @Test
     void noNodeAtAll_isUnavailable() throws IOException {
-        int exit = run("", "list", "e/a", "--endpoints", "http://127.0.0.1:" + unusedPort(), "--timeout", "1");
+        int exit = run("", "list", "e/a", "--endpoints", "http://127.0.0.1:" + Ports.free(), "--timeout", "1");
 
         assertThat(exit).isEqualTo(ExitCode.UNAVAILABLE.number());
         assertThat(err()).contains("no node answers");
@@ -445,11 +445,5 @@ final class AttuneCliTest {
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();
-    }
-
-    private static int unusedPort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.attune.centre.cluster.Member;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
+import dev.attune.ports.Ports;
 import dev.attune.server.api.RunningNode;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.node.NodeOptions;
@@ -69,7 +70,7 @@ final class JoinCallTest {
     @Test
     void nodeWhoseFirstStartFailed_joinsAllTheSame(@TempDir Path directory) throws Exception {
         MemberId late = new MemberId("n3");
-        int peerPort = freePort();
+        int peerPort = Ports.free();
         Member self = new Member(late, "127.0.0.1:" + peerPort, "");
         NodeOptions.Joining told = join(node.port(), node.administrator(), self);
         NodeOptions onATakenPort = NodeOptions.single(late, directory, node.port(), peerPort);
@@ -86,15 +87,9 @@ final class JoinCallTest {
         }
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     @Test
     void addressWhereNobodyListens_isNamed() throws Exception {
-        int free = freePort();
+        int free = Ports.free();
 
         assertThatThrownBy(() -> join(free, "x", new Member(JOINING, "127.0.0.1:1", "")))
                 .isInstanceOf(AttuneException.class)

@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.attune.centre.auth.Permission;
 import dev.attune.centre.auth.Principal;
 import dev.attune.model.Bytes;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.attune.ports.Ports;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -69,10 +68,7 @@ final class FacadeTest {
 
     @Test
     void portOfAnotherListenerOfTheNode_isRefused() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.free();
         running.listen(HttpOptions.loopback(port));
 
         try (HttpListener second = new HttpListener(

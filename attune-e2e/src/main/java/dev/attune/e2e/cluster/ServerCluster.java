@@ -1,6 +1,7 @@
 package dev.attune.e2e.cluster;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.attune.ports.Ports;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;

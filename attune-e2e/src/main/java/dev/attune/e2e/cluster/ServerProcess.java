@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One node in a JVM of its own. One thread at a time may start and end it; all may ask it. */
 public final class ServerProcess {
+    private static final int LAST_LINES = 20;
+
     private final String id;
     private final Path directory;
     private final int apiPort;
@@ -197,11 +200,24 @@ public final class ServerProcess {
     public void awaitReady(Duration most) throws InterruptedException, TimeoutException {
         long until = System.nanoTime() + most.toNanos();
         while (System.nanoTime() < until) {
-            if (!isAlive()) throw new IllegalStateException(id + " has ended; see " + log());
+            if (!isAlive()) throw new IllegalStateException(id + " has ended with " + exitCode() + lastLines());
             if (get("/readyz", "") != null) return;
             Thread.sleep(20);
         }
-        throw new TimeoutException(id + " is not ready after " + most + "; see " + log());
+        throw new TimeoutException(id + " is not ready after " + most + lastLines());
+    }
+
+    /** The end of the log, for a failure that is read where the file is not. */
+    private String lastLines() {
+        try {
+            List<String> lines = new String(Files.readAllBytes(log()), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            return "; " + log() + " ends with:\n"
+                    + String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+        } catch (IOException e) {
+            return "; " + log() + " cannot be read: " + e;
+        }
     }
 
     /** The status and body of a request with a method and no body. */

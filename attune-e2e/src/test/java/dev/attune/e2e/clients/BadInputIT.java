@@ -3,8 +3,8 @@ package dev.attune.e2e.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.attune.e2e.cluster.Ports;
 import dev.attune.model.Bytes;
+import dev.attune.ports.Ports;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;

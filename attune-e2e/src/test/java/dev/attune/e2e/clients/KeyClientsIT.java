@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.attune.e2e.cluster.CliProcess;
-import dev.attune.e2e.cluster.Ports;
 import dev.attune.e2e.cluster.ServerCluster;
 import dev.attune.e2e.cluster.ServerProcess;
+import dev.attune.ports.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,8 @@
 package dev.attune.e2e.clients;
 
-import dev.attune.e2e.cluster.Ports;
 import dev.attune.e2e.cluster.ServerCluster;
 import dev.attune.e2e.cluster.ServerProcess;
+import dev.attune.ports.Ports;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

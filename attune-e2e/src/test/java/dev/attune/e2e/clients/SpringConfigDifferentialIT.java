@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.attune.e2e.cluster.Ports;
+import dev.attune.ports.Ports;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -52,7 +52,7 @@ final class SpringConfigDifferentialIT {
         Path folder = Files.createDirectories(directory.resolve("files"));
         for (Map.Entry<String, String> each : FILES.entrySet())
             Files.writeString(folder.resolve(each.getKey()), each.getValue());
-        int port = Ports.free(1).get(0);
+        int port = Ports.free();
         String classPath = ClassPath.with(
                 "org.springframework.boot:spring-boot-dependencies:3.5.16",
                 "org.springframework.boot:spring-boot-starter-web:3.5.16",

@@ -1,6 +1,6 @@
 package dev.attune.e2e.differential;
 
-import dev.attune.e2e.cluster.Ports;
+import dev.attune.ports.Ports;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.File;

@@ -3,8 +3,8 @@ package dev.attune.e2e.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.e2e.cluster.ClassArchive;
-import dev.attune.e2e.cluster.Ports;
 import dev.attune.e2e.guarded.OrdersProcess;
+import dev.attune.ports.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +90,7 @@ final class ManualCommandsIT {
         Path attune = Files.writeString(folder.resolve("attune"), resource("attune.sh"));
         Files.setPosixFilePermissions(attune, PosixFilePermissions.fromString("rwx------"));
         Files.writeString(folder.resolve("page.sh"), script(page.commands()));
-        int desk = Ports.free(1).get(0);
+        int desk = Ports.free();
         Process commands = start(
                 folder,
                 desk,
@@ -178,6 +178,6 @@ final class ManualCommandsIT {
     }
 
     private int port(String written) {
-        return ports.computeIfAbsent(written, any -> Ports.free(1).get(0));
+        return ports.computeIfAbsent(written, any -> Ports.free());
     }
 }

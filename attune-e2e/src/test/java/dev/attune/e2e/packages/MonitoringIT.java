@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.e2e.cluster.CliProcess;
-import dev.attune.e2e.cluster.Ports;
 import dev.attune.e2e.cluster.ServerCertificate;
 import dev.attune.e2e.cluster.ServerCluster;
 import dev.attune.e2e.cluster.ServerProcess;
+import dev.attune.ports.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -50,7 +50,7 @@ final class MonitoringIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    private final int port = Ports.free(1).get(0);
+    private final int port = Ports.free();
 
     @Test
     void everyQueryFindsItsMetrics_andAlertsAndTheDoctorSeeWhatIsWrong() throws Exception {

@@ -5,9 +5,8 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.centre.auth.Tokens;
 import dev.attune.centre.cluster.Member;
 import dev.attune.consensus.MemberId;
+import dev.attune.ports.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -38,14 +37,8 @@ final class LostMemberTest {
         nodes.forEach(AttuneNode::close);
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
-    private static Member member(int i) throws IOException {
-        return new Member(new MemberId("n" + i), "127.0.0.1:" + freePort(), "");
+    private static Member member(int i) {
+        return new Member(new MemberId("n" + i), "127.0.0.1:" + Ports.free(), "");
     }
 
     private AttuneNode start(Member member, Engine engine) throws IOException {

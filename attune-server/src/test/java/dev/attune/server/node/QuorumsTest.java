@@ -8,9 +8,8 @@ import dev.attune.consensus.MemberId;
 import dev.attune.consensus.paxos.quorum.QuorumSystem;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
+import dev.attune.ports.Ports;
 import dev.attune.store.Command;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +79,7 @@ final class QuorumsTest {
             "G5, G10: in a cluster by weights the heavy node decides alone, also after a start that does not say so")
     void weightedCluster_decidesByWeight() throws Exception {
         List<Member> members = new ArrayList<>();
-        for (MemberId id : THREE) members.add(new Member(id, "127.0.0.1:" + freePort(), ""));
+        for (MemberId id : THREE) members.add(new Member(id, "127.0.0.1:" + Ports.free(), ""));
         QuorumSystem weights = Quorums.parse("weights:n0=3,n1=1,n2=1", THREE).orElseThrow();
         List<AttuneNode> nodes = new ArrayList<>();
         try {
@@ -125,12 +124,6 @@ final class QuorumsTest {
                 // Whoever leads may just have changed.
                 if (System.nanoTime() > deadline) throw e;
             }
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 }

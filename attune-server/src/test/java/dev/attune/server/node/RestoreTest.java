@@ -12,14 +12,13 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
+import dev.attune.ports.Ports;
 import dev.attune.server.RestoreTool;
 import dev.attune.storage.snapshot.DamagedSnapshotException;
 import dev.attune.store.Command;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,7 +89,7 @@ final class RestoreTest {
     @DisplayName("O2, G8: three members restored from one file are one cluster with equal states, by either engine")
     void threeRestoredMembers_areOneClusterWithEqualStates(Engine engine) throws Exception {
         List<Member> members = new ArrayList<>();
-        List<Integer> ports = freePorts(3);
+        List<Integer> ports = Ports.free(3);
         for (int i = 0; i < 3; i++) members.add(new Member(new MemberId("m" + i), "127.0.0.1:" + ports.get(i), ""));
         List<AttuneNode> nodes = new ArrayList<>();
         try {
@@ -195,17 +194,5 @@ final class RestoreTest {
             if (System.nanoTime() > deadline) throw new AssertionError("states differ");
             LockSupport.parkNanos(5_000_000);
         }
-    }
-
-    private static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        List<Integer> ports = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            ServerSocket socket = new ServerSocket(0);
-            sockets.add(socket);
-            ports.add(socket.getLocalPort());
-        }
-        for (ServerSocket socket : sockets) socket.close();
-        return ports;
     }
 }

@@ -12,7 +12,7 @@ import dev.attune.client.config.Config;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
-import java.net.ServerSocket;
+import dev.attune.ports.Ports;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,13 +46,7 @@ final class SignalForwardingTest {
     @BeforeEach
     void start() throws Exception {
         List<Member> members = new ArrayList<>();
-        List<ServerSocket> free = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
-            free.add(new ServerSocket(0));
-            members.add(
-                    new Member(new MemberId("n" + i), "127.0.0.1:" + free.get(i).getLocalPort(), ""));
-        }
-        for (ServerSocket each : free) each.close();
+        for (int i = 0; i < 3; i++) members.add(new Member(new MemberId("n" + i), "127.0.0.1:" + Ports.free(), ""));
         for (Member each : members) {
             int port = Integer.parseInt(each.peerAddress().substring("127.0.0.1:".length()));
             nodes.add(AttuneNode.start(

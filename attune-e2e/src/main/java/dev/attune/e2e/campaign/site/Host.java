@@ -1,6 +1,6 @@
 package dev.attune.e2e.campaign.site;
 
-import dev.attune.e2e.cluster.Ports;
+import dev.attune.ports.Ports;
 import java.util.ArrayList;
 import java.util.List;
 

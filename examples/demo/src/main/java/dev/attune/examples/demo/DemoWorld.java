@@ -1,8 +1,6 @@
 package dev.attune.examples.demo;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +25,13 @@ final class DemoWorld implements AutoCloseable {
     private final String token;
     // What all nodes are started with.
     private final List<String> common;
-    private final FacadePorts facades = FacadePorts.free();
+    private final DemoPorts ports;
     private final List<Process> commands = new ArrayList<>();
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final List<ServiceInstance> instances = new ArrayList<>();
 
-    private DemoWorld(Path folder, Path tokenFile, String token, List<String> common) throws IOException {
+    private DemoWorld(Path folder, Path tokenFile, String token, DemoPorts ports, List<String> common) {
+        this.ports = ports;
         this.folder = folder;
         this.tokenFile = tokenFile;
         this.token = token;
@@ -47,20 +46,21 @@ final class DemoWorld implements AutoCloseable {
                 folder.resolve("admin-token"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(tokenFile, token + "\n", StandardCharsets.UTF_8);
-        int[] ports = freePorts(2 * SIZE);
+        DemoPorts ports = DemoPorts.free();
         var peers = new ArrayList<String>();
-        for (int i = 0; i < SIZE; i++) peers.add("n" + (i + 1) + "=127.0.0.1:" + ports[SIZE + i]);
+        for (int i = 0; i < SIZE; i++) peers.add("n" + (i + 1) + "=127.0.0.1:" + ports.peer(i));
         var world = new DemoWorld(
                 folder,
                 tokenFile,
                 token,
+                ports,
                 List.of(
                         "--peers=" + String.join(",", peers),
                         "--bootstrap-token-file=" + tokenFile,
                         "--consensus=" + engine));
         try {
             for (int i = 0; i < SIZE; i++) {
-                world.nodes.add(NodeProcess.start("n" + (i + 1), ports[i], ports[SIZE + i], world.common, folder));
+                world.nodes.add(NodeProcess.start("n" + (i + 1), ports.api(i), ports.peer(i), world.common, folder));
             }
             return world;
         } catch (IOException | RuntimeException e) {
@@ -80,12 +80,12 @@ final class DemoWorld implements AutoCloseable {
     void restart(NodeProcess node, String anonymousToken) throws IOException {
         List<String> options = new ArrayList<>(common);
         options.addAll(
-                facades.options(Files.writeString(Files.createTempFile(folder, "clients", ".token"), anonymousToken)));
+                ports.options(Files.writeString(Files.createTempFile(folder, "clients", ".token"), anonymousToken)));
         node.restart(options);
     }
 
-    FacadePorts facades() {
-        return facades;
+    DemoPorts ports() {
+        return ports;
     }
 
     /** Starts an {@code attune} command that runs until the end. */
@@ -142,16 +142,5 @@ final class DemoWorld implements AutoCloseable {
         byte[] bits = new byte[32];
         new SecureRandom().nextBytes(bits);
         return "attune_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
-    }
-
-    /** Ports that were free a moment ago; all are held at once, so that they differ. */
-    private static int[] freePorts(int count) throws IOException {
-        var sockets = new ArrayList<ServerSocket>();
-        try {
-            for (int i = 0; i < count; i++) sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            return sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-        } finally {
-            for (ServerSocket socket : sockets) socket.close();
-        }
     }
 }

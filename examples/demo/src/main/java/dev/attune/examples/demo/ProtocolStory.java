@@ -93,7 +93,7 @@ final class ProtocolStory {
                 facade("consul", "/v1/kv/" + FILE + "?raw", null),
                 new Reader(
                         "etcd",
-                        world.facades().address("etcd"),
+                        world.ports().address("etcd"),
                         "/v3/kv/range",
                         "{\"key\": \"" + key + "\"}",
                         ProtocolStory::inEncodedValue),
@@ -106,7 +106,7 @@ final class ProtocolStory {
     }
 
     private Reader facade(String name, String path, @Nullable String body) {
-        return new Reader(name, world.facades().address(name), path, body, ProtocolStory::inText);
+        return new Reader(name, world.ports().address(name), path, body, ProtocolStory::inText);
     }
 
     private static String inText(String text) {

@@ -10,21 +10,23 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * Where one node of the demonstration speaks the protocols of other centres.
+ * Where the nodes of the demonstration listen, and where one of them speaks the protocols of other centres.
  *
- * @param first of ten ports in a row, as some protocols use those beside theirs
+ * @param first of twenty ports in a row: ten for those protocols, as some use the ones beside theirs, then two for each node
  */
-record FacadePorts(int first) {
+record DemoPorts(int first) {
+    private static final int IN_A_ROW = 20;
+    private static final int NODES_FROM = 10;
     // Nacos' gRPC lies 1000 above its port, flagd's up to three below OpenFeature's.
     private static final Map<String, Integer> ABOVE =
             Map.of("nacos", 0, "apollo", 1, "spring-config", 2, "consul", 3, "etcd", 4, "openfeature", 9);
 
     /** Below the ports that the system hands out by itself, so that they stay free over a restart. */
-    static FacadePorts free() throws IOException {
-        for (int first = 18_400; first < 19_000; first += 10)
-            if (IntStream.range(first, first + 10).allMatch(FacadePorts::isFree) && isFree(first + 1_000))
-                return new FacadePorts(first);
-        throw new IOException("no ten free ports in a row from 18400 on");
+    static DemoPorts free() throws IOException {
+        for (int first = 18_400; first < 19_000; first += IN_A_ROW)
+            if (IntStream.range(first, first + IN_A_ROW).allMatch(DemoPorts::isFree) && isFree(first + 1_000))
+                return new DemoPorts(first);
+        throw new IOException("no twenty free ports in a row from 18400 on");
     }
 
     private static boolean isFree(int port) {
@@ -34,6 +36,14 @@ record FacadePorts(int first) {
         } catch (IOException taken) {
             return false;
         }
+    }
+
+    int api(int node) {
+        return first + NODES_FROM + 2 * node;
+    }
+
+    int peer(int node) {
+        return api(node) + 1;
     }
 
     String address(String facade) {

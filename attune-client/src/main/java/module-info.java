@@ -2,7 +2,6 @@
 module attune.client {
     requires transitive attune.model;
     requires java.management;
-    requires java.net.http;
     requires static transitive org.jspecify;
 
     exports dev.attune.client;

@@ -24,7 +24,7 @@ final class ModulePathTest {
                 sdk, List.of(ModuleLayer.empty().configuration()), ModuleFinder.ofSystem(), Set.of("attune.client"));
         assertThat(resolved.modules())
                 .extracting(ResolvedModule::name)
-                .contains("attune.model", "java.net.http", "java.management")
+                .contains("attune.model", "java.management")
                 .doesNotContain("org.jspecify");
 
         ModuleLayer layer = ModuleLayer.boot()

@@ -1,11 +1,11 @@
 package dev.attune.client.session;
 
+import dev.attune.client.websocket.NotUpgradedException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.net.ConnectException;
-import java.net.http.HttpTimeoutException;
-import java.net.http.WebSocketHandshakeException;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /** Says in plain words why a member could not be connected to. Never holds a credential. */
@@ -15,8 +15,8 @@ final class Refusal {
     /** What a member said of the credential; null when the failure is another. */
     static @Nullable AttuneException of(Throwable failure, String member) {
         for (Throwable each = failure; each != null; each = each.getCause())
-            if (each instanceof WebSocketHandshakeException handshake) {
-                int status = handshake.getResponse().statusCode();
+            if (each instanceof NotUpgradedException answer) {
+                int status = answer.status();
                 if (status == 401)
                     return new AttuneException(
                             ErrorCode.UNAUTHENTICATED,
@@ -33,11 +33,10 @@ final class Refusal {
         Throwable root = failure;
         while (root.getCause() != null && root.getCause() != root) root = root.getCause();
         if (root instanceof AttuneException known) return String.valueOf(known.getMessage());
-        if (root instanceof WebSocketHandshakeException handshake)
-            return "answered HTTP " + handshake.getResponse().statusCode() + " (expected: an Attune centre)";
-        if (root instanceof HttpTimeoutException) return "no answer in time";
-        if (root instanceof UnresolvedAddressException) return "unknown host";
-        if (root instanceof ConnectException && root.getMessage() == null) return "not reachable";
+        if (root instanceof NotUpgradedException) return root.getMessage() + " (expected: an Attune centre)";
+        if (root instanceof SocketTimeoutException) return "no answer in time";
+        if (root instanceof UnknownHostException) return "unknown host";
+        if (root instanceof ConnectException) return "not reachable";
         return root.getMessage() == null ? root.toString() : root.getMessage();
     }
 }

@@ -1,0 +1,91 @@
+package dev.attune.client.websocket;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Writes frames on the thread that has them; what the system does not take at once waits for {@link #flush}. Safe for all threads. */
+final class FrameWriter {
+    private static final CompletableFuture<?> SENT = CompletableFuture.completedFuture(null);
+
+    private final Wire wire;
+    private final RandomGenerator masks;
+    private final Room room;
+    // All below: guarded by this.
+    private ByteBuffer begun = ByteBuffer.allocate(0);
+    private @Nullable ByteBuffer message;
+    private @Nullable ByteBuffer pong;
+    private @Nullable CompletableFuture<?> waiting;
+    private boolean full;
+    private boolean closed;
+
+    /** Calls {@link #flush} whenever the system takes bytes, while that is wanted. */
+    @FunctionalInterface
+    interface Room {
+        void wanted(boolean wanted);
+    }
+
+    FrameWriter(Wire wire, RandomGenerator masks, Room room) {
+        this.wire = wire;
+        this.masks = masks;
+        this.room = room;
+    }
+
+    /** Not called again before the future has completed. */
+    synchronized CompletableFuture<?> send(ByteBuffer content) throws IOException {
+        if (closed) throw new ClosedChannelException();
+        message = Frames.masked(Frames.BINARY, content, masks.nextInt());
+        if (!full && write()) return SENT;
+        waiting = new CompletableFuture<>();
+        return waiting;
+    }
+
+    /** Of pings whose answers find no room only the last is answered. */
+    synchronized void answerPing(ByteBuffer content) throws IOException {
+        pong = Frames.masked(Frames.PONG, content, masks.nextInt());
+        if (!full) write();
+    }
+
+    void flush() throws IOException {
+        CompletableFuture<?> sent;
+        synchronized (this) {
+            if (!write()) return;
+            sent = waiting;
+            waiting = null;
+        }
+        if (sent != null) sent.complete(null);
+    }
+
+    /** Returns whether nothing is left. */
+    private boolean write() throws IOException {
+        boolean all = (!begun.hasRemaining() && !wire.holdsOutput()) || wire.write(begun);
+        if (all && pong != null) {
+            begun = pong;
+            pong = null;
+            all = wire.write(begun);
+        }
+        if (all && message != null) {
+            begun = message;
+            message = null;
+            all = wire.write(begun);
+        }
+        // A large message is not kept until the next.
+        if (all) begun = ByteBuffer.allocate(0);
+        if (full == all) room.wanted(!all);
+        full = !all;
+        return all;
+    }
+
+    void close() {
+        CompletableFuture<?> lost;
+        synchronized (this) {
+            closed = true;
+            lost = waiting;
+            waiting = null;
+        }
+        if (lost != null) lost.completeExceptionally(new ClosedChannelException());
+    }
+}

@@ -1,0 +1,126 @@
+package dev.attune.client.websocket;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLEngineResult.Status;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+
+/** Bytes under TLS, by the JDK's engine. Reads and writes take turns, since a read may call for a write. */
+final class TlsWire implements Wire {
+    private final Wire below;
+    private final SSLEngine engine;
+    // Each is ready to be read from, between calls.
+    private ByteBuffer arrived = ByteBuffer.allocate(0);
+    private ByteBuffer opened = ByteBuffer.allocate(0);
+    private ByteBuffer sealed = ByteBuffer.allocate(0);
+    private boolean broughtBytes;
+
+    private TlsWire(Wire below, SSLEngine engine) {
+        this.below = below;
+        this.engine = engine;
+    }
+
+    /** Returns when the server has shown a certificate that {@code trust} accepts, and that names {@code host}. */
+    static TlsWire over(Wire below, SSLContext trust, String host, int port, Patience patience) throws IOException {
+        SSLEngine engine = trust.createSSLEngine(host, port);
+        engine.setUseClientMode(true);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(TlsNames.areChecked() ? "HTTPS" : null);
+        parameters.setServerNames(TlsNames.of(host));
+        parameters.setApplicationProtocols(new String[] {"http/1.1"});
+        engine.setSSLParameters(parameters);
+        TlsWire wire = new TlsWire(below, engine);
+        engine.beginHandshake();
+        wire.shakeHands(patience);
+        return wire;
+    }
+
+    private synchronized void shakeHands(Patience patience) throws IOException {
+        while (true) {
+            if (!write(ByteBuffer.allocate(0))) {
+                patience.await(SelectionKey.OP_WRITE);
+            } else if (engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING) {
+                return;
+            } else {
+                int taken = open();
+                if (taken < 0) throw new EOFException("closed during the handshake of TLS");
+                if (taken == 0) patience.await(SelectionKey.OP_READ);
+            }
+        }
+    }
+
+    @Override
+    public synchronized int read(ByteBuffer into) throws IOException {
+        broughtBytes = false;
+        while (!opened.hasRemaining()) {
+            int taken = open();
+            if (taken <= 0) return taken;
+            // The server may have asked for new keys.
+            if (engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) write(ByteBuffer.allocate(0));
+        }
+        int count = Math.min(opened.remaining(), into.remaining());
+        into.put(opened.array(), opened.position(), count);
+        opened.position(opened.position() + count);
+        broughtBytes = true;
+        return count;
+    }
+
+    /** Opens one record and returns its size; 0 when none has arrived whole, -1 at the end. */
+    private int open() throws IOException {
+        while (true) {
+            runTasks();
+            opened = withRoom(opened, engine.getSession().getApplicationBufferSize());
+            SSLEngineResult result = engine.unwrap(arrived, opened);
+            opened.flip();
+            if (result.getStatus() == Status.CLOSED) return -1;
+            if (result.bytesConsumed() > 0) return result.bytesConsumed();
+            // A record may be larger than the engine had said; by then it has corrected that.
+            if (result.getStatus() == Status.BUFFER_OVERFLOW) continue;
+            if (result.getStatus() == Status.OK) throw new SSLException("the server's handshake cannot be answered");
+            arrived = withRoom(arrived, engine.getSession().getPacketBufferSize() - arrived.remaining());
+            int count = below.read(arrived);
+            arrived.flip();
+            if (count <= 0) return count;
+        }
+    }
+
+    @Override
+    public synchronized boolean write(ByteBuffer from) throws IOException {
+        while (below.write(sealed)) {
+            runTasks();
+            if (!from.hasRemaining() && engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) return true;
+            sealed = withRoom(sealed, engine.getSession().getPacketBufferSize());
+            SSLEngineResult result = engine.wrap(from, sealed);
+            sealed.flip();
+            if (result.bytesProduced() == 0) throw new SSLException("TLS takes nothing more: " + result.getStatus());
+        }
+        return false;
+    }
+
+    private void runTasks() {
+        for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) task.run();
+    }
+
+    /** What is left of the buffer, ready to be written to, with at least so much room. */
+    private static ByteBuffer withRoom(ByteBuffer buffer, int room) {
+        if (buffer.capacity() - buffer.remaining() >= room) return buffer.compact();
+        return ByteBuffer.allocate(buffer.remaining() + room).put(buffer);
+    }
+
+    @Override
+    public synchronized boolean holdsInput() {
+        return opened.hasRemaining() || (broughtBytes && arrived.hasRemaining());
+    }
+
+    @Override
+    public synchronized boolean holdsOutput() {
+        return sealed.hasRemaining();
+    }
+}

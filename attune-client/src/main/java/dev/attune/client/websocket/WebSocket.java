@@ -1,0 +1,208 @@
+package dev.attune.client.websocket;
+
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open connection. Waking a thread costs more than a message does, so none is woken to pass one on: whoever sends writes, and
+ * whoever waits for the socket calls the listener. That is the {@link SocketThread} while the listener cannot block, and else a worker,
+ * which keeps the socket to itself until it has not been needed for a moment. Safe for all threads.
+ */
+public final class WebSocket {
+    private static final long KEEP_MILLIS = 20;
+
+    private final SocketChannel channel;
+    private final Wire wire;
+    private final FrameReader frames;
+    private final String subprotocol;
+    private final Listener listener;
+    private final Executor workers;
+    private final FrameWriter writer;
+    private final Events events = new Events();
+    private final SelectionKey shared;
+    private final AtomicBoolean closed = new AtomicBoolean();
+    // Where a worker waits.
+    private volatile @Nullable Selector own;
+
+    /** Called by one thread at a time, except that a sender may be the one to see the end. */
+    public interface Listener {
+        /** Whether what has arrived so far may run code that blocks. */
+        boolean mayBlock();
+
+        /** The bytes are the listener's only during the call. */
+        void message(byte[] bytes, int offset, int length);
+
+        /** Said once, unless {@link #close} came first. */
+        void closed(String reason);
+    }
+
+    /** A connection to which the server has agreed, with what came behind its answer. */
+    record Agreed(SocketChannel channel, Wire wire, FrameReader frames, String subprotocol) {}
+
+    WebSocket(Agreed agreed, Listener listener, Executor workers, RandomGenerator masks) throws IOException {
+        this.channel = agreed.channel;
+        this.wire = agreed.wire;
+        this.frames = agreed.frames;
+        this.subprotocol = agreed.subprotocol;
+        this.listener = listener;
+        this.workers = workers;
+        this.writer = new FrameWriter(wire, masks, wanted -> await(SelectionKey.OP_WRITE, wanted));
+        this.shared = SocketThread.OF_PROCESS.add(channel, events);
+    }
+
+    /** The one that the server chose; empty for none. */
+    public String subprotocol() {
+        return subprotocol;
+    }
+
+    /** Lets messages come to the listener. Called once, by a thread that may serve as the first worker. */
+    public void listen() {
+        work();
+    }
+
+    /** Sends a binary message and never waits. Not called again before the future has completed. */
+    public CompletableFuture<?> send(ByteBuffer message) {
+        try {
+            return writer.send(message);
+        } catch (IOException e) {
+            events.fail(e);
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** At once, and without a word to the server. */
+    public void close() {
+        if (closed.compareAndSet(false, true)) release();
+    }
+
+    private void end(String reason) {
+        if (!closed.compareAndSet(false, true)) return;
+        try {
+            listener.closed(reason);
+        } finally {
+            release();
+        }
+    }
+
+    /** The system closes a socket only when every selector has let go of it. */
+    private void release() {
+        closeQuietly(channel);
+        closeQuietly(own);
+        shared.selector().wakeup();
+        writer.close();
+    }
+
+    private static void closeQuietly(@Nullable Closeable resource) {
+        try {
+            if (resource != null) resource.close();
+        } catch (IOException e) {
+            // It is of no more use either way.
+        }
+    }
+
+    private void await(int operation, boolean wanted) {
+        if (wanted) shared.interestOpsOr(operation);
+        else shared.interestOpsAnd(~operation);
+        if (wanted) shared.selector().wakeup();
+    }
+
+    /** Hands on what has arrived and what follows closely, then gives the socket back. */
+    private void work() {
+        try {
+            handOnAll();
+            try (Selector selector = Selector.open()) {
+                own = selector;
+                channel.register(selector, SelectionKey.OP_READ);
+                long needed = System.nanoTime();
+                while (System.nanoTime() - needed < TimeUnit.MILLISECONDS.toNanos(KEEP_MILLIS)
+                        && selector.select(ready -> {}, KEEP_MILLIS) > 0) {
+                    read();
+                    if (listener.mayBlock()) needed = System.nanoTime();
+                    handOnAll();
+                }
+            }
+            own = null;
+            await(SelectionKey.OP_READ, true);
+        } catch (IOException | RuntimeException | Error e) {
+            events.fail(e);
+        }
+    }
+
+    private void handOnAll() throws IOException {
+        frames.handOn(events);
+        while (wire.holdsInput()) {
+            read();
+            frames.handOn(events);
+        }
+        // The listener may have set it, and then no wait would last.
+        Thread.interrupted();
+    }
+
+    private void readShared() throws IOException {
+        do {
+            read();
+            if (listener.mayBlock()) {
+                await(SelectionKey.OP_READ, false);
+                workers.execute(this::work);
+                return;
+            }
+            frames.handOn(events);
+        } while (wire.holdsInput());
+    }
+
+    private void read() throws IOException {
+        if (wire.read(frames.room()) < 0) throw new EOFException("the connection was closed");
+        if (wire.holdsOutput()) writer.flush();
+    }
+
+    private final class Events implements SocketThread.Served, FrameReader.Sink {
+        @Override
+        public void ready(SelectionKey key) {
+            try {
+                if (key.isWritable()) writer.flush();
+                // An error of the socket counts as every readiness that is waited for, and as no other.
+                if (key.isReadable()) readShared();
+            } catch (IOException | RuntimeException | Error e) {
+                fail(e);
+            }
+        }
+
+        @Override
+        public void fail(Throwable failure) {
+            end(
+                    failure instanceof IOException && failure.getMessage() != null
+                            ? failure.getMessage()
+                            : failure.toString());
+        }
+
+        @Override
+        public void message(byte[] bytes, int offset, int length) {
+            if (!closed.get()) listener.message(bytes, offset, length);
+        }
+
+        @Override
+        public void ping(ByteBuffer content) {
+            try {
+                writer.answerPing(content);
+            } catch (IOException e) {
+                fail(e);
+            }
+        }
+
+        @Override
+        public void closing(String reason) {
+            end(reason);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.attune.client.websocket;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+
+/** The other end of real sockets, moved step by step by a test's thread. */
+final class ScriptedServer implements AutoCloseable {
+    private static final int PATIENCE_MILLIS = 30_000;
+
+    private final ServerSocket door = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+    private final List<Socket> accepted = new ArrayList<>();
+
+    ScriptedServer() throws IOException {
+        door.setSoTimeout(PATIENCE_MILLIS);
+    }
+
+    /** For both ends: with a new certificate for {@code localhost} alone, and trust in nothing else. */
+    static SSLContext tls(Path directory) throws IOException, InterruptedException, GeneralSecurityException {
+        Path file = directory.resolve("keys.p12");
+        char[] password = "password".toCharArray();
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", file.toString()));
+        command.addAll(
+                List.of("-genkeypair -keyalg EC -storepass password -dname CN=test -ext san=dns:localhost".split(" ")));
+        if (new ProcessBuilder(command).start().waitFor() != 0) throw new IOException("keytool failed");
+        KeyStore store = KeyStore.getInstance(file.toFile(), password);
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, password);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    int port() {
+        return door.getLocalPort();
+    }
+
+    Socket accept() throws IOException {
+        Socket socket = door.accept();
+        accepted.add(socket);
+        socket.setSoTimeout(PATIENCE_MILLIS);
+        return socket;
+    }
+
+    static SSLSocket secured(Socket plain, SSLContext tls, String version) throws IOException {
+        SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, null, true);
+        socket.setEnabledProtocols(new String[] {version});
+        return socket;
+    }
+
+    static String request(Socket socket) throws IOException {
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            int next = socket.getInputStream().read();
+            if (next < 0) throw new EOFException(head.toString());
+            head.append((char) next);
+        }
+        return head.toString();
+    }
+
+    /** The answer that agrees to this request. */
+    static String agreement(String request) {
+        String key = request.replaceFirst("(?s).*Sec-WebSocket-Key: (\\S+).*", "$1");
+        return "HTTP/1.1 101 Switching Protocols\r\nupgrade: WebSocket\r\nconnection: upgrade\r\n"
+                + "sec-websocket-protocol: second\r\nsec-websocket-accept: " + Dial.accept(key) + "\r\n\r\n";
+    }
+
+    /** In one write. */
+    static void answer(Socket socket, String head, byte[]... behind) throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.writeBytes(head.getBytes(ISO_8859_1));
+        for (byte[] each : behind) all.writeBytes(each);
+        all.writeTo(socket.getOutputStream());
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Socket each : accepted) each.close();
+        door.close();
+    }
+}

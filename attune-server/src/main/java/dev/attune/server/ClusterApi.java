@@ -15,17 +15,21 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /** The API of the running cluster that {@code --join} names, as an administrator. Blocks. */
 final class ClusterApi {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
+    private final Duration timeout;
     private final List<String> nodes;
     private final String token;
     private final HttpClient client;
@@ -35,9 +39,15 @@ final class ClusterApi {
      * @param trust whose certificates are accepted; empty for those that the JDK trusts
      */
     ClusterApi(List<String> nodes, Optional<SSLContext> trust, String token) {
+        this(nodes, trust, token, Duration.ofSeconds(10));
+    }
+
+    /** @param timeout for the head of an answer, and as much again for the rest */
+    ClusterApi(List<String> nodes, Optional<SSLContext> trust, String token, Duration timeout) {
+        this.timeout = timeout;
         this.nodes = List.copyOf(nodes);
         this.token = token;
-        HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
+        HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(timeout);
         if (trust.isPresent()) builder.sslContext(trust.get());
         this.client = builder.build();
     }
@@ -63,13 +73,13 @@ final class ClusterApi {
 
     private JsonNode call(String node, String method, String path, Bytes body) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(node + "/api/v1/cluster" + path))
-                .timeout(TIMEOUT)
+                .timeout(timeout)
                 .header("Authorization", "Bearer " + token)
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body.unsafeArray()))
                 .build();
         HttpResponse<byte[]> response;
         try {
-            response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            response = send(request);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while joining", e);
@@ -86,6 +96,21 @@ final class ClusterApi {
                 code,
                 "--join: the cluster at " + node + " refused: "
                         + answer.path("detail").asText("status " + response.statusCode()));
+    }
+
+    /** A request's own time limit ends with the head of its answer. */
+    private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+        CompletableFuture<HttpResponse<byte[]>> answer =
+                client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+        try {
+            return answer.get(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new HttpTimeoutException("it stopped halfway");
+        } finally {
+            answer.cancel(true);
+        }
     }
 
     private static JsonNode answer(String base, HttpResponse<byte[]> response) {

@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -106,6 +107,23 @@ final class JoinCallTest {
                     .isInstanceOf(AttuneException.class)
                     .hasMessageContaining("is not a node of Attune");
             answered.join();
+        }
+    }
+
+    @Test
+    void answerThatStopsHalfway_isGivenUp() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ClusterApi api = new ClusterApi(
+                    List.of("http://127.0.0.1:" + server.getLocalPort()), Optional.empty(), "x", Duration.ofSeconds(2));
+            CompletableFuture<Void> asked =
+                    CompletableFuture.runAsync(() -> assertThatThrownBy(() -> api.call("GET", ""))
+                            .hasMessageContaining("did not arrive: it stopped halfway"));
+
+            try (Socket socket = server.accept()) {
+                socket.getOutputStream()
+                        .write("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\n{".getBytes(StandardCharsets.US_ASCII));
+                asked.get(30, TimeUnit.SECONDS);
+            }
         }
     }
 

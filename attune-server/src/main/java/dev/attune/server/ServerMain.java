@@ -120,6 +120,7 @@ public final class ServerMain implements Callable<Integer> {
             node.ready().get(20, TimeUnit.SECONDS);
             Training.run(node);
             node.close();
+            TrainingCluster.run(settings.dataDirectory().resolveSibling("cluster"));
             return 0;
         }
         process.follow(node::close, node::renewCertificates);

@@ -16,12 +16,16 @@ final class Training {
     static void run(AttuneNode node) throws IOException, InterruptedException, TimeoutException {
         String token = TextFile.secret("token", Files.readAllBytes(node.tokenFile()));
         String api = "http://127.0.0.1:" + node.apiPort();
-        call("PUT", api + "/api/v1/kv/train", token, "x");
+        write(node, token);
         call("GET", api + "/api/v1/kv/train", token, "");
         call("GET", api + "/api/v1/cluster", token, "");
         call("GET", api + "/api/v1/kv/absent", token, "");
         call("PUT", api + "/api/v1/envs/train/apps/train/files/application.properties", token, "a=1\n");
         TrainingSession.run(node.apiPort(), token);
+    }
+
+    static void write(AttuneNode node, String token) throws IOException {
+        call("PUT", "http://127.0.0.1:" + node.apiPort() + "/api/v1/kv/train", token, "x");
     }
 
     private static void call(String method, String uri, String token, String body) throws IOException {

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * A program's classes as the JVM has them in memory, written by one run and read by all that follow: a start then costs half
@@ -41,9 +43,11 @@ public record ClassArchive(String classPath, List<String> jvm) {
         try {
             Path archive = Files.createTempFile("attune-classes", ".jsa");
             archive.toFile().deleteOnExit();
+            Path work = Files.createTempDirectory("attune-classes");
             Commands.run(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:ArchiveClassesAtExit=" + archive,
+                    "-Djava.io.tmpdir=" + work,
                     "-XX:+UseSerialGC",
                     "-Xmx256m",
                     "-XX:TieredStopAtLevel=1",
@@ -51,6 +55,9 @@ public record ClassArchive(String classPath, List<String> jvm) {
                     classPath,
                     main,
                     argument);
+            try (Stream<Path> left = Files.walk(work)) {
+                for (Path each : left.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
+            }
             return new ClassArchive(
                     classPath, List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
         } catch (IOException e) {

@@ -54,6 +54,23 @@ class ServerProcessIT {
         return node;
     }
 
+    @Test
+    void training_goesThroughAnElection_andEnds() throws Exception {
+        Path loaded = directory.resolve("loaded");
+
+        Commands.run(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xlog:class+load:file=" + loaded,
+                "-Djava.io.tmpdir=" + directory,
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.attune.server.ServerMain",
+                "--train");
+
+        assertThat(Files.readAllLines(loaded)).anyMatch(line -> line.contains("NodeImpl$OnPreVoteRpcDone"));
+    }
+
     /** Asks it to end, for as long as a busy machine needs. */
     private static void terminate(ServerProcess node) throws Exception {
         ProcessHandle.of(node.pid()).orElseThrow().destroy();

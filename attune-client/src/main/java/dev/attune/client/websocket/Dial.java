@@ -135,7 +135,9 @@ public record Dial(
         StringBuilder head = new StringBuilder();
         while (true) {
             int count = wire.read(buffer.clear());
-            if (count < 0) throw new EOFException("closed without an answer");
+            if (count < 0)
+                throw new EOFException(
+                        "closed without an answer" + (wire instanceof TlsWire ? "" : "; does it need https?"));
             if (count == 0) patience.await(SelectionKey.OP_READ);
             for (buffer.flip(); buffer.hasRemaining(); )
                 if (AnswerHead.isWhole(head.append((char) (buffer.get() & 0xff))))

@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Three nodes that lose their leader, for {@link Training}: a real election would else spend a quarter of its time loading classes. */
+/** Three nodes that lose their leader, for {@link Training}: a real election would else load its classes from jars. */
 final class TrainingCluster {
     private static final int SIZE = 3;
     private static final long WAIT_SECONDS = 10;

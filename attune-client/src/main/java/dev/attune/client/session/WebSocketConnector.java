@@ -60,8 +60,7 @@ public final class WebSocketConnector implements Connector {
             String authorization = authorization();
             workers.execute(() -> open(endpoint, authorization, receiver, connected));
         } catch (RuntimeException | Error e) {
-            // The next attempt asks again: a file that is being replaced is there a moment later, and so may a thread
-            // be.
+            // The next attempt asks again: a file that is being replaced is there a moment later.
             connected.completeExceptionally(e);
         }
         return connected;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How WebSockets are opened. Safe for all threads.
  *
- * @param timeout for all steps together, except that the look for a name cannot be cut short
+ * @param timeout for all steps together, except that looking up a name cannot be cut short
  * @param trust null for the JDK's default
  * @param proxies of which the first is used if it speaks HTTP; null for none
  * @param workers gives a thread at once, for a listener that may block
@@ -57,9 +57,7 @@ public record Dial(
         String authority = endpoint.getHost() + ":" + endpoint.getPort();
         InetSocketAddress proxy =
                 proxyFor(URI.create((secure ? "https://" : "http://") + authority + endpoint.getRawPath()));
-        InetSocketAddress first = proxy == null
-                ? new InetSocketAddress(host, endpoint.getPort())
-                : new InetSocketAddress(proxy.getHostString(), proxy.getPort());
+        InetSocketAddress first = proxy == null ? new InetSocketAddress(host, endpoint.getPort()) : proxy;
         if (first.isUnresolved()) throw new UnknownHostException(first.getHostString());
         SocketChannel channel = SocketChannel.open();
         try (Patience patience = new Patience(channel, until)) {
@@ -82,7 +80,8 @@ public record Dial(
     private @Nullable InetSocketAddress proxyFor(URI target) {
         List<Proxy> named = proxies == null ? List.of() : proxies.select(target);
         if (named.isEmpty() || named.get(0).type() != Proxy.Type.HTTP) return null;
-        return (InetSocketAddress) named.get(0).address();
+        InetSocketAddress proxy = (InetSocketAddress) named.get(0).address();
+        return proxy.isUnresolved() ? new InetSocketAddress(proxy.getHostString(), proxy.getPort()) : proxy;
     }
 
     private static void tunnel(Wire wire, String authority, Patience patience) throws IOException {

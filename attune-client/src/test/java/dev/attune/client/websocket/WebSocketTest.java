@@ -5,6 +5,7 @@ import static dev.attune.client.websocket.ScriptedServer.answer;
 import static dev.attune.client.websocket.ScriptedServer.request;
 import static dev.attune.client.websocket.ServerFrames.frame;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -144,8 +145,13 @@ final class WebSocketTest {
         Pair other = connect();
         CompletableFuture<Void> release = new CompletableFuture<>();
         blocked.client.mayBlock = true;
-        blocked.client.atMessage = release::join;
+        // At the second message, for which the worker has waited by itself.
+        blocked.client.atMessage = () -> {
+            blocked.client.atMessage = release::join;
+            assertThatCode(() -> blocked.say(0x82, SMALL)).doesNotThrowAnyException();
+        };
         blocked.say(0x82, SMALL);
+        blocked.client.next();
         blocked.client.next();
 
         other.say(0x82, SMALL);

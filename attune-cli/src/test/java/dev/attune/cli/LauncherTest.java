@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -39,6 +40,27 @@ final class LauncherTest {
         start.environment().put("ATTUNE_NO_CDS", "1");
         Process process = start.redirectError(ProcessBuilder.Redirect.DISCARD).start();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
+    @Test
+    void distributionThatWasMoved_getsAnArchiveOfItsOwn(@TempDir Path other) throws Exception {
+        Path cache = other.resolve("cache");
+        startWithArchive(folder, cache);
+        startWithArchive(folder, cache);
+
+        startWithArchive(Files.move(folder, other.resolve("moved")), cache);
+
+        try (Stream<Path> archives = Files.list(cache)) {
+            assertThat(archives).hasSize(2);
+        }
+    }
+
+    private static void startWithArchive(Path home, Path cache) throws IOException, InterruptedException {
+        var start = new ProcessBuilder("bash", home.resolve("bin/attune").toString(), "list");
+        start.environment().remove("ATTUNE_NO_CDS");
+        start.environment().put("JAVA_HOME", home.resolve("jdk").toString());
+        start.environment().put("ATTUNE_CACHE", cache.toString());
+        assertThat(start.start().waitFor()).isZero();
     }
 
     @Test

@@ -181,7 +181,7 @@ public final class HttpListener implements AutoCloseable {
             if (raw.response().closed()) request.abandon();
             else raw.response().closeHandler(gone -> request.abandon());
             onLoop(
-                    request.route().handler().handle(request),
+                    Http2Upgrade.whenDone(raw, request.route().handler().handle(request)),
                     failure -> fail(raw, failure),
                     reply -> replies.send(raw, request.principal(), EntityTags.condition(request, reply)));
         } catch (RuntimeException e) {

@@ -254,11 +254,11 @@ final class BadInputIT {
                 .replaceFirst("\r\n", "\r\nLong-Pulling-Timeout: 60000\r\n");
 
         try (Socket waiting = RawHttp.open(address(facade, 0), request)) {
-            await().until(() -> watchers() > before);
+            await().until(BadInputIT::watchers, open -> open > before);
             waiting.setSoLinger(true, 0);
         }
 
-        await().atMost(15, TimeUnit.SECONDS).until(() -> watchers() <= before);
+        await().atMost(15, TimeUnit.SECONDS).until(BadInputIT::watchers, open -> open <= before);
     }
 
     /** Applications that the tests before have read are followed for five seconds more. */

@@ -5,21 +5,25 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Receives a body as text, and breaks off when it is longer than it may be. */
+/** Receives a body as text, and breaks off when it is longer, or takes longer, than it may. */
 final class BoundedText implements HttpResponse.BodySubscriber<String> {
     private final int bytesMax;
+    private final Duration timeMax;
     private final CompletableFuture<String> text = new CompletableFuture<>();
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private Flow.@Nullable Subscription subscription;
 
-    BoundedText(int bytesMax) {
+    BoundedText(int bytesMax, Duration timeMax) {
         this.bytesMax = bytesMax;
+        this.timeMax = timeMax;
     }
 
     @Override
@@ -30,6 +34,10 @@ final class BoundedText implements HttpResponse.BodySubscriber<String> {
     @Override
     public void onSubscribe(Flow.Subscription from) {
         subscription = from;
+        // The time limit of a request ends with the head of its answer.
+        text.orTimeout(timeMax.toNanos(), TimeUnit.NANOSECONDS).whenComplete((whole, failure) -> {
+            if (failure != null) from.cancel();
+        });
         from.request(1);
     }
 
@@ -39,7 +47,6 @@ final class BoundedText implements HttpResponse.BodySubscriber<String> {
         if (from == null) return;
         for (ByteBuffer part : parts) {
             if (received.size() + part.remaining() > bytesMax) {
-                from.cancel();
                 text.completeExceptionally(new IOException("body: more than " + bytesMax + " bytes"));
                 return;
             }

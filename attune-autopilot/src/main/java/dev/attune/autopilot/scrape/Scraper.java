@@ -6,9 +6,6 @@ import dev.attune.autopilot.signals.SignalSource;
 import dev.attune.autopilot.signals.Taken;
 import dev.attune.model.signal.Measurement;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,18 +27,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class Scraper {
     private static final Logger LOG = LoggerFactory.getLogger(Scraper.class);
-    private static final int BODY_BYTES_MAX = 8 << 20;
     private static final int SAMPLES_MAX = 10_000;
     private static final int TARGETS_MAX = 1_000;
     private static final long TICK_MILLIS = 250;
-    private static final String ACCEPT =
-            "application/openmetrics-text;version=1.0.0;q=0.9,text/plain;version=0.0.4;q=0.8";
 
     private final SignalNode signals;
     private final BooleanSupplier leading;
     private final Duration interval;
-    // Made when there is a target: it loads all of TLS, which most nodes would carry for nothing.
-    private @Nullable HttpClient http;
+    private final MetricsPages pages;
     private final Set<ScrapeTarget> underWay = ConcurrentHashMap.newKeySet();
     private final Map<ScrapeTarget, Long> dueNanos = new HashMap<>();
 
@@ -55,25 +48,12 @@ public final class Scraper {
         this.signals = signals;
         this.leading = leading;
         this.interval = interval;
-    }
-
-    private synchronized HttpClient http() {
-        // Redirects would lead where nobody configured.
-        if (http == null)
-            http = HttpClient.newBuilder()
-                    .followRedirects(HttpClient.Redirect.NEVER)
-                    .connectTimeout(timeout())
-                    .build();
-        return http;
+        this.pages = new MetricsPages(Duration.ofMillis(Math.min(5_000, interval.toMillis() * 4 / 5)));
     }
 
     /** Begins. */
     public void start(ScheduledExecutorService timer) {
         timer.scheduleWithFixedDelay(() -> tick(System.nanoTime()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    private Duration timeout() {
-        return Duration.ofMillis(Math.min(5_000, interval.toMillis() * 4 / 5));
     }
 
     /** Visits who is due; by one thread. */
@@ -110,14 +90,10 @@ public final class Scraper {
     }
 
     private void visit(ScrapeTarget target) {
-        HttpRequest request = HttpRequest.newBuilder(target.address())
-                .timeout(timeout())
-                .header("Accept", ACCEPT)
-                .build();
-        http().sendAsync(request, info -> new BoundedText(BODY_BYTES_MAX)).whenComplete((response, failure) -> {
+        pages.fetch(target.address()).whenComplete((page, failure) -> {
             underWay.remove(target);
             try {
-                take(target, response, failure);
+                take(target, page, failure);
             } catch (RuntimeException e) {
                 // What one target says must not end the visits of the others.
                 LOG.debug("event=scrape-lost target={}", target.address(), e);
@@ -125,14 +101,12 @@ public final class Scraper {
         });
     }
 
-    private void take(ScrapeTarget target, @Nullable HttpResponse<String> response, @Nullable Throwable failure) {
-        boolean up = failure == null && response != null && response.statusCode() == 200;
+    private void take(ScrapeTarget target, @Nullable String page, @Nullable Throwable failure) {
         List<Measurement> measurements = new ArrayList<>();
-        if (up && response != null)
-            measurements.addAll(
-                    PrometheusText.read(response.body(), SAMPLES_MAX).measurements());
+        if (page != null)
+            measurements.addAll(PrometheusText.read(page, SAMPLES_MAX).measurements());
         else LOG.debug("event=scrape-failed target={}", target.address(), failure);
-        measurements.add(Measurement.now("up", Map.of(), new Measurement.Level(up ? 1 : 0)));
+        measurements.add(Measurement.now("up", Map.of(), new Measurement.Level(page == null ? 0 : 1)));
         SignalSource source =
                 new SignalSource(target.scope(), target.instance(), Collections.emptySortedMap(), "scrape");
         SignalBatch batch = new SignalBatch(source, measurements, List.of());

@@ -8,6 +8,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutRecord;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -136,7 +137,10 @@ final class Webhooks {
         // Last: the client looks the name up again, and a node keeps an answer for one second only.
         for (InetAddress each : InetAddress.getAllByName(uri.getHost()))
             if (!allowed.test(each)) throw new IOException("address not allowed");
-        return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        HttpResponse<InputStream> answer = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        // Unread: the time limit ends with the head, and a body that never ends would hold up every later webhook.
+        answer.body().close();
+        return answer.statusCode();
     }
 
     private static ObjectNode json(RolloutRecord ended) {

@@ -78,6 +78,23 @@ final class WebhooksTest {
     }
 
     @Test
+    void answerWhoseBodyNeverEnds_holdsUpNoOther() {
+        receiver.removeContext("/hook");
+        receiver.createContext("/hook", exchange -> {
+            received.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().flush();
+        });
+        Webhooks webhooks = new Webhooks(meters, any -> true, 1);
+
+        webhooks.tell(ended());
+        webhooks.tell(ended());
+
+        await().until(() -> received.size() == 2);
+        assertThat(meters.webhookFailures()).isZero();
+    }
+
+    @Test
     void addressOfThisMachine_isNotConnectedTo() {
         new Webhooks(meters).tell(ended());
 

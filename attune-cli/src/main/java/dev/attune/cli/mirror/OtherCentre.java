@@ -20,8 +20,11 @@ public abstract class OtherCentre {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int OK = 200;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+    // After an upgrade to HTTP/2 the JDK's client may never see the end of a large answer.
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(PATIENCE)
+            .build();
     private final String address;
 
     /** @param address with its scheme, for instance {@code http://nacos:8848} */

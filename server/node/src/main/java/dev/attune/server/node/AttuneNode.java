@@ -284,7 +284,8 @@ public final class AttuneNode implements AutoCloseable {
                         connections,
                         NotificationWiring.mount(table, core, secrets, clock))
                 .mount(table);
-        SubscriptionService subscriptions = ServiceWiring.mountSubscriptions(table, core, secrets, instances, rollouts);
+        SubscriptionService subscriptions =
+                ServiceWiring.mountSubscriptions(table, core, secrets, instances, rollouts, files);
         SessionServices.Fleet fleet = new SessionServices.Fleet(instances, rollouts.voters(), measuring.access());
         SessionServices sessions = new SessionServices(
                 keys, subscriptions, this::hello, files, fleet, core::otherLeader, streams.memory());

@@ -87,7 +87,12 @@ final class ServiceWiring {
 
     /** Mounts the routes that deliver configuration and events to clients over HTTP. */
     static SubscriptionService mountSubscriptions(
-            RouteTable table, NodeCore core, Secrets secrets, Instances instances, RolloutParts rollouts) {
+            RouteTable table,
+            NodeCore core,
+            Secrets secrets,
+            Instances instances,
+            RolloutParts rollouts,
+            FileService files) {
         SubscriptionService subscriptions = new SharedSubscriptions(
                 core.keyspace(),
                 core.threads().readers(),
@@ -96,7 +101,7 @@ final class ServiceWiring {
         new EventRoutes(new Notices(core.keyspace())).mount(table);
         new SseRoutes(subscriptions, instances::follows).mount(table);
         new ParticipantRoutes(subscriptions, instances, rollouts.voters()).mount(table);
-        new EffectiveRoutes(subscriptions).mount(table);
+        new EffectiveRoutes(subscriptions, files).mount(table);
         return subscriptions;
     }
 }

@@ -149,6 +149,7 @@ public final class FileRoutes implements Routes {
     private static Reply published(PublishResult done, Optional<String> warning) {
         ObjectNode body = FileJson.release(done.release());
         body.put("created", done.created());
+        if (!done.tuned().isEmpty()) body.set("tuned", Json.tree(Json.write(done.tuned())));
         warning.ifPresent(text -> body.put("warning", text));
         if (!done.unresolved().isEmpty()) {
             ArrayNode unresolved = body.putArray("unresolved");

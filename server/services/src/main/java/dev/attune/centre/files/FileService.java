@@ -82,7 +82,15 @@ public final class FileService {
      */
     public CompletableFuture<CheckResult> check(Principal caller, Coordinate file, Bytes text, long base) {
         caller.require(file, Verb.EDIT);
-        return new TextCheck(writes).of(file, text, base);
+        if (base != 0 || text.size() > TEXT_BYTES_MAX) return new TextCheck(writes).of(file, text, base);
+        return writes.findTunedKeys(file)
+                .thenCompose(tuned -> new TextCheck(writes).of(file, TunedKey.merge(file, text, tuned), base));
+    }
+
+    /** Returns the keys of a file whose current values were set by policies; none if the file does not exist. */
+    public CompletableFuture<List<TunedKey>> tunedKeys(Principal caller, Coordinate file) {
+        caller.require(file, Verb.READ);
+        return writes.findTunedKeys(file);
     }
 
     /** Sets one key, or removes it when {@code value} is null, and releases the text. Order and comments stay. */

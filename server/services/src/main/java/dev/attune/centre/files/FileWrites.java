@@ -63,6 +63,7 @@ public final class FileWrites {
     private final RolloutRules rules;
     private final ReleaseGate gate = new ReleaseGate(this);
     private final PolicyCheck policyCheck;
+    private final DeclaredValues declared;
     private final FileSnapshot.SettingsCache known = new FileSnapshot.SettingsCache();
     // The newest revision that a write of this node was acknowledged at.
     private final AtomicLong newest = new AtomicLong();
@@ -97,6 +98,7 @@ public final class FileWrites {
         this.schemas = new Schemas(reads);
         this.shelf = new PolicyCache(reads, policies);
         PolicyFiles inForce = new PolicyFiles(reads, shelf);
+        this.declared = new DeclaredValues(this, inForce);
         this.rules = new RolloutRules(this, inForce);
         this.policyCheck = new PolicyCheck(this, inForce, schemas);
     }
@@ -104,8 +106,25 @@ public final class FileWrites {
     CompletableFuture<PublishResult> publish(Coordinate file, Bytes given, Draft draft) {
         return runOnWorker(() -> {
             Document text = parseAndEncrypt(file, given);
-            return change(file, snapshot -> publishPlan(snapshot, text, draft));
+            // An author who names the base release has seen the tuned values.
+            if (draft.baseRelease() != Draft.ANY_BASE)
+                return change(file, snapshot -> publishPlan(snapshot, text, draft));
+            List<TunedKey> kept = new ArrayList<>();
+            return change(file, snapshot -> declared.findTuned(snapshot).thenCompose(tuned -> {
+                        kept.clear();
+                        kept.addAll(TunedKey.unchangedIn(file, text.bytes(), tuned));
+                        return publishPlan(
+                                snapshot,
+                                kept.isEmpty() ? text : planner.read(file, TunedKey.merge(file, text.bytes(), kept)),
+                                draft);
+                    }))
+                    .thenApply(result -> result.withTuned(kept));
         });
+    }
+
+    /** Returns the keys of a file whose current values were set by policies. */
+    public CompletableFuture<List<TunedKey>> findTunedKeys(Coordinate file) {
+        return snapshot(file).thenCompose(declared::findTuned);
     }
 
     /** For work on texts, which may take long. */

@@ -1,5 +1,6 @@
 package dev.attune.centre.subscribe;
 
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import java.util.List;
 import java.util.Set;
@@ -27,9 +28,11 @@ public record EffectiveFiles(long revision, List<EffectiveFile> files) {
     /**
      * One key.
      *
+     * @param source the file that gives it
      * @param layer the file and release that give it
      * @param unresolved placeholders that no file gives
      * @param masked whether the value has the mask in place of a secret
      */
-    public record Value(String key, String value, String layer, Set<String> unresolved, boolean masked) {}
+    public record Value(
+            String key, String value, Coordinate source, String layer, Set<String> unresolved, boolean masked) {}
 }

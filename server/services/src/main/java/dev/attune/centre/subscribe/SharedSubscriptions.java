@@ -163,6 +163,7 @@ public final class SharedSubscriptions implements SubscriptionService {
                 keys.add(new EffectiveFiles.Value(
                         key,
                         secrets.reveal(file, resolved.text(), rights),
+                        value.layer().file(),
                         value.layer().file() + "@" + value.layer().release(),
                         new TreeSet<>(resolved.unresolved()),
                         Secrets.isMasked(file, resolved.text(), rights)));

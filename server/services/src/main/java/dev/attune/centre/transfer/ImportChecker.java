@@ -9,6 +9,7 @@ import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileView;
 import dev.attune.centre.files.SettingsRoutes;
 import dev.attune.centre.files.SettingsService;
+import dev.attune.centre.files.TunedKey;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.release.FilePlanner;
@@ -109,8 +110,12 @@ public final class ImportChecker {
         for (Seen each : seen) {
             CompletableFuture<Map<String, FileSettings>> known = said.computeIfAbsent(
                     each.file.application(), name -> settings.files(caller, environment, name, ReadLevel.LINEARIZABLE));
-            answers.add(current(caller, each.file).thenCombine(known, (now, about) -> json(caller, each, now)
-                    .set("settings", SettingsRoutes.json(about.getOrDefault(each.file.file(), FileSettings.NONE)))));
+            answers.add(compare(caller, each)
+                    .thenCombine(
+                            known,
+                            (json, about) -> json.set(
+                                    "settings",
+                                    SettingsRoutes.json(about.getOrDefault(each.file.file(), FileSettings.NONE)))));
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(done -> {
@@ -119,6 +124,23 @@ public final class ImportChecker {
                     answers.forEach(each -> all.add(each.join()));
                     return json;
                 });
+    }
+
+    /** Compares a text with the current release. A tuned value is no difference while the text has the declared value. */
+    private CompletableFuture<ObjectNode> compare(Principal caller, Seen seen) {
+        return current(caller, seen.file)
+                .thenCompose(now -> files.tunedKeys(caller, seen.file).thenApply(tuned -> {
+                    List<TunedKey> kept =
+                            seen.problem == null ? TunedKey.unchangedIn(seen.file, seen.text, tuned) : List.of();
+                    if (kept.isEmpty()) return json(caller, seen, now);
+                    Bytes merged = TunedKey.merge(seen.file, seen.text, kept);
+                    ObjectNode json = json(
+                            caller,
+                            new Seen(seen.file, TunedKey.merge(seen.file, seen.given, kept), merged, null),
+                            now);
+                    json.set("tuned", Json.tree(Json.write(kept)));
+                    return json.put("base64", Base64.getEncoder().encodeToString(merged.unsafeArray()));
+                }));
     }
 
     private CompletableFuture<Optional<FileView>> current(Principal caller, Coordinate file) {

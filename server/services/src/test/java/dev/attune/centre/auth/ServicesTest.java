@@ -279,6 +279,7 @@ final class ServicesTest {
         matrix.row("FileService.difference/5", Set.of(Verb.READ), by -> files.difference(by, FILE, 0, 0, NOW));
         matrix.row(
                 "FileService.history/6", Set.of(Verb.READ), by -> files.history(by, FILE, 0, 10, NOW, whole -> whole));
+        matrix.row("FileService.tunedKeys/2", Set.of(Verb.READ), by -> files.tunedKeys(by, FILE));
         matrix.row("FileService.check/4", Set.of(Verb.EDIT), by -> files.check(by, FILE, TEXT, 0));
         matrix.row("FileService.list/5", Permission.KNOWN, by -> files.list(by, "prod", null, 10, NOW));
         matrix.row("FileService.list/4", Permission.KNOWN, by -> files.list(by, "prod", "orders", NOW));

@@ -34,6 +34,12 @@ final class ReleaseWarnings {
      * @return the exit code: 1 when every instance rejected it
      */
     static int of(CommandContext context, Coordinate file, JsonNode release) throws InterruptedException {
+        for (JsonNode each : release.path("tuned"))
+            context.terminal()
+                    .say("attune: " + each.path("key").asText() + " stays at "
+                            + each.path("tuned").asText() + ", as tuned by policy "
+                            + each.path("policy").asText() + ". To return to "
+                            + each.path("declared").asText() + ", use attune set.");
         List<String> open = new ArrayList<>();
         release.path("unresolved").forEach(name -> open.add("${" + name.asText() + "}"));
         if (!open.isEmpty())

@@ -68,7 +68,7 @@ public final class EffectiveCommand implements Callable<Integer> {
                             file.path("file").asText(),
                             key.path("key").asText(),
                             key.path(key.has("value") ? "value" : "maskedValue").asText(),
-                            key.path("layer").asText());
+                            key.path("layer").asText() + describeTuning(key));
             return context.show(table);
         });
         if (answer.path("files").isEmpty())
@@ -80,5 +80,12 @@ public final class EffectiveCommand implements Callable<Integer> {
         if (!open.isEmpty())
             context.terminal().say("attune: no file defines " + String.join(", ", open) + ". The program has to.");
         return 0;
+    }
+
+    private static String describeTuning(JsonNode key) {
+        return key.has("tunedBy")
+                ? " (tuned by policy " + key.path("tunedBy").asText() + "; declared: "
+                        + key.path("declared").asText() + ")"
+                : "";
     }
 }

@@ -19,6 +19,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,11 +114,28 @@ public final class ChangeCommands {
             ArrayNode edits = body.putArray("edits");
             for (Map.Entry<String, String> put : puts.entrySet()) {
                 byte[] text = InputReader.read(put.getValue(), context.terminal(), context.workingDirectory());
-                edit(client, edits, put.getKey()).put("text", InputReader.text(text, put.getValue()));
+                ObjectNode edit = edit(client, edits, put.getKey());
+                edit.put("text", InputReader.text(keepTunedValues(client, edit, text), put.getValue()));
             }
             for (String delete : deletes) edit(client, edits, delete);
             told(context, client.call(ApiRequest.json("POST", path(environment, ""), body)));
             return 0;
+        }
+
+        /** A change names its base release and is released as written, so the tuned values must be in its content. */
+        private byte[] keepTunedValues(ApiClient client, ObjectNode edit, byte[] text) {
+            if (edit.path("base").asLong() == 0) return text;
+            ObjectNode body = CliJson.object();
+            body.putArray("files")
+                    .add(edit.deepCopy()
+                            .retain("application", "cluster", "file")
+                            .put("base64", Base64.getEncoder().encodeToString(text)));
+            JsonNode checked = client.call(ApiRequest.json(
+                            "POST", "/api/v1/envs/" + ApiRequest.encode(environment) + "/import/check", body))
+                    .at("/files/0");
+            return checked.path("tuned").isEmpty()
+                    ? text
+                    : Base64.getDecoder().decode(checked.path("base64").asText());
         }
 
         private ObjectNode edit(ApiClient client, ArrayNode edits, String address) {

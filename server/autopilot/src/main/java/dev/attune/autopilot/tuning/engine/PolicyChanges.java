@@ -9,6 +9,7 @@ import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TransactionBuilder;
 import dev.attune.autopilot.tuning.state.TuneKeys;
+import dev.attune.centre.files.DeclaredValues;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.notify.event.TuningAlert;
 import dev.attune.centre.rollouts.RolloutRequest;
@@ -17,6 +18,7 @@ import dev.attune.config.release.TxnAttachments;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.kv.Operation;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.ClimbTick;
 import dev.attune.tuning.policy.Action;
@@ -120,29 +122,37 @@ public final class PolicyChanges {
 
     private CompletableFuture<DecisionEntry.Effect> release(
             CompletableFuture<FileBatch.Planned> plan, KeyChange change, PolicyState next, Recording record) {
-        return plan.thenCompose(planned -> {
-            DecisionEntry.Effect effect =
-                    new DecisionEntry.Effect(planned.releases().get(0), 0);
-            TransactionBuilder transaction = begin(change, next.expecting(change.to()))
-                    .when(planned.compares())
-                    .write(planned.operations());
-            record.add(transaction, effect);
-            return run(transaction).thenApply(done -> told(change, effect));
-        });
+        return plan.thenCompose(
+                planned -> rememberDeclared(change, List.of(change.to())).thenCompose(declared -> {
+                    DecisionEntry.Effect effect =
+                            new DecisionEntry.Effect(planned.releases().get(0), 0);
+                    TransactionBuilder transaction = begin(change, next.expecting(change.to()))
+                            .when(planned.compares())
+                            .write(planned.operations())
+                            .write(declared);
+                    record.add(transaction, effect);
+                    return run(transaction).thenApply(done -> told(change, effect));
+                }));
+    }
+
+    private CompletableFuture<Operation> rememberDeclared(KeyChange change, List<String> outcomes) {
+        return DeclaredValues.planChange(services.reads(), change.file().file(), change.key(), change.from(), outcomes);
     }
 
     private CompletableFuture<DecisionEntry.Effect> rollOut(
             RolloutRequest request, KeyChange change, @Nullable String trial, PolicyState next, Recording record) {
-        RolloutRequest.Load load = new RolloutRequest.Load(List.of(change.item()), "", number -> {
-            PolicyState moving =
-                    next.moving(new PolicyState.Moving(number, change.decision(), change.from(), change.to(), trial));
-            TransactionBuilder transaction = begin(change, moving);
-            record.add(transaction, new DecisionEntry.Effect(0, number));
-            return new TxnAttachments(transaction.compares(), transaction.writes());
+        return rememberDeclared(change, List.of(change.from(), change.to())).thenCompose(declared -> {
+            RolloutRequest.Load load = new RolloutRequest.Load(List.of(change.item()), "", number -> {
+                PolicyState moving = next.moving(
+                        new PolicyState.Moving(number, change.decision(), change.from(), change.to(), trial));
+                TransactionBuilder transaction = begin(change, moving).write(declared);
+                record.add(transaction, new DecisionEntry.Effect(0, number));
+                return new TxnAttachments(transaction.compares(), transaction.writes());
+            });
+            return services.rollouts()
+                    .startByPolicy(at.policy().id().environment(), request, load, author)
+                    .thenApply(started -> told(change, new DecisionEntry.Effect(0, started.number())));
         });
-        return services.rollouts()
-                .startByPolicy(at.policy().id().environment(), request, load, author)
-                .thenApply(started -> told(change, new DecisionEntry.Effect(0, started.number())));
     }
 
     private DecisionEntry.Effect told(KeyChange change, DecisionEntry.Effect effect) {

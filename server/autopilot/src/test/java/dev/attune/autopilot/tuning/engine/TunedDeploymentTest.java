@@ -1,0 +1,117 @@
+package dev.attune.autopilot.tuning.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.centre.files.Edit;
+import dev.attune.centre.files.PublishResult;
+import dev.attune.centre.files.TunedKey;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.SystemKeys;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class TunedDeploymentTest {
+    private static final String REPOSITORY = "# sizes\nqueue:\n  size: 256\ncolor: red\n";
+    private static final String POLICY =
+            """
+    kind: TuningPolicy
+    metadata: {name: queue, app: orders}
+    spec:
+      mode: auto
+      key: queue.size
+      envelope: [32, 1024]
+      steps: {when: 'avg(heap, 30s) > 0.8', for: 0s, set: 150}
+      limits: {tick: 10s, cooldown: 0s}
+    """;
+
+    private final TuningFixture fixture = new TuningFixture();
+    private final TuningHost host = fixture.host(1);
+
+    @BeforeEach
+    void tuneInTwoSteps() {
+        deploy(REPOSITORY);
+        fixture.put(TuningFixture.POLICIES, POLICY);
+        fixture.signals.level("heap", 0.9);
+        fixture.steps(host, 12);
+        assertThat(fixture.value()).isEqualTo("150");
+    }
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    private PublishResult deploy(String text) {
+        return fixture.files
+                .publish(TuningFixture.ANA, TuningFixture.FILE, Bytes.utf8(text), Edit.because(""))
+                .join();
+    }
+
+    private String nextRefusal() {
+        fixture.steps(host, 2);
+        return fixture.newest(TuningFixture.QUEUE).said().code();
+    }
+
+    @Test
+    void unchangedFile_makesNoReleaseAndIsNoDrift() {
+        assertThat(deploy(REPOSITORY).created()).isFalse();
+        assertThat(fixture.files
+                        .check(TuningFixture.ANA, TuningFixture.FILE, Bytes.utf8(REPOSITORY), 0)
+                        .join()
+                        .keys())
+                .isEmpty();
+    }
+
+    @Test
+    void anotherKeyChanges_tunedValueStaysAndIsNotPinned() {
+        for (String color : List.of("blue", "green")) {
+            PublishResult result = deploy(REPOSITORY.replace("red", color));
+
+            assertThat(result.release().text().toUtf8())
+                    .isEqualTo(REPOSITORY.replace("red", color).replace("256", "150"));
+            assertThat(result.tuned()).containsExactly(new TunedKey("queue.size", "256", "150", "queue"));
+            assertThat(nextRefusal()).isNotEqualTo("PINNED");
+        }
+    }
+
+    @Test
+    void declaredValueChanges_itIsAppliedAndPinned() {
+        deploy(REPOSITORY.replace("256", "300"));
+
+        assertThat(nextRefusal()).isEqualTo("PINNED");
+        assertThat(fixture.value()).isEqualTo("300");
+        assertThat(deploy(REPOSITORY).release().text().toUtf8()).isEqualTo(REPOSITORY);
+    }
+
+    @Test
+    void keyIsSetToTheDeclaredValue_itIsApplied() {
+        fixture.files
+                .set(TuningFixture.ANA, TuningFixture.FILE, "queue.size", "256", Edit.because(""))
+                .join();
+
+        assertThat(fixture.value()).isEqualTo("256");
+    }
+
+    @Test
+    void policyIsTurnedOff_nextDeploymentRestoresTheDeclaredValue() {
+        fixture.put(TuningFixture.POLICIES, POLICY.replace("auto", "off"));
+
+        assertThat(deploy(REPOSITORY).release().text().toUtf8()).isEqualTo(REPOSITORY);
+    }
+
+    @Test
+    void storedRecord_keepsItsFormat() {
+        Bytes key = SystemKeys.of("tuned/declared/prod/orders/default/application.yaml");
+
+        assertThat(fixture.reads
+                        .one(key, ReadLevel.LINEARIZABLE)
+                        .join()
+                        .orElseThrow()
+                        .value()
+                        .toUtf8())
+                .isEqualTo("{\"keys\":{\"queue.size\":{\"declared\":\"256\",\"tuned\":[\"150\"]}}}");
+    }
+}

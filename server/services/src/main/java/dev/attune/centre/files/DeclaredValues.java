@@ -1,0 +1,107 @@
+package dev.attune.centre.files;
+
+import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.policies.PolicyFiles;
+import dev.attune.config.record.Records;
+import dev.attune.config.release.Pointer;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
+import dev.attune.tuning.decision.Mode;
+import dev.attune.tuning.policy.TuningPolicy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Remembers the values that people declared for tuned keys, so that a deployment of the same values does not undo the tuning.
+ * Only policies write the record. An entry lapses when its key gets another value or no acting policy names the key.
+ * Thread-safe; never blocks.
+ */
+public final class DeclaredValues {
+    private final FileWrites writes;
+    private final PolicyFiles policies;
+
+    DeclaredValues(FileWrites writes, PolicyFiles policies) {
+        this.writes = writes;
+        this.policies = policies;
+    }
+
+    /** The stored record of one file. */
+    record Stored(Map<String, Entry> keys) {}
+
+    /** @param tuned the values that the latest change by a policy can have left in the file */
+    record Entry(String declared, List<String> tuned) {}
+
+    /**
+     * Returns the write that accompanies a change by a policy. The transaction must also release the file, which orders these writes.
+     *
+     * @param outcomes the values that the key can have afterwards; includes {@code from} if a rollout may undo the change
+     */
+    public static CompletableFuture<Operation> planChange(
+            KeyspaceClient reads, Coordinate file, String key, String from, List<String> outcomes) {
+        return read(reads, file, ReadLevel.LINEARIZABLE).thenApply(stored -> {
+            Map<String, Entry> entries = new TreeMap<>(stored);
+            Entry last = entries.get(key);
+            entries.put(key, new Entry(last != null && last.tuned.contains(from) ? last.declared : from, outcomes));
+            return Operation.Put.of(storeKey(file), Records.write(new Stored(entries)));
+        });
+    }
+
+    /** Returns the keys of the current release that differ from their declared values because of a policy. */
+    CompletableFuture<List<TunedKey>> findTuned(FileSnapshot snapshot) {
+        Coordinate file = snapshot.file();
+        if (snapshot.pointer().map(Pointer::isDeleted).orElse(true))
+            return CompletableFuture.completedFuture(List.of());
+        ReadLevel level = ReadLevel.atLeast(snapshot.revision());
+        return read(writes.keyspaceClient(), file, level)
+                .thenCompose(entries -> entries.isEmpty()
+                        ? CompletableFuture.completedFuture(List.of())
+                        : writes.readCurrentContent(snapshot)
+                                .thenCombineAsync(
+                                        policies.of(file.environment(), file.application(), file.cluster(), level),
+                                        (content, found) -> selectValid(file, entries, content, found),
+                                        writes.workers()));
+    }
+
+    private static List<TunedKey> selectValid(
+            Coordinate file, Map<String, Entry> entries, Bytes content, List<PolicyFiles.Found> policies) {
+        Map<String, String> values = FileService.keys(file, content).orElse(Map.of());
+        List<TunedKey> tuned = new ArrayList<>();
+        entries.forEach((key, entry) -> {
+            String value = values.get(key);
+            if (value == null || value.equals(entry.declared) || !entry.tuned.contains(value)) return;
+            findOwner(file, key, policies)
+                    .ifPresent(owner -> tuned.add(new TunedKey(key, entry.declared, value, owner)));
+        });
+        return tuned;
+    }
+
+    private static Optional<String> findOwner(Coordinate file, String key, List<PolicyFiles.Found> policies) {
+        return policies.stream()
+                .map(PolicyFiles.Found::policy)
+                .filter(TuningPolicy.class::isInstance)
+                .map(TuningPolicy.class::cast)
+                .filter(each -> each.mode() == Mode.AUTO || each.mode() == Mode.APPROVE)
+                .filter(each ->
+                        each.action().file().equals(file.file()) && each.keys().contains(key))
+                .max(Comparator.comparingInt(each -> each.action().priority()))
+                .map(each -> each.metadata().name());
+    }
+
+    private static CompletableFuture<Map<String, Entry>> read(KeyspaceClient reads, Coordinate file, ReadLevel level) {
+        return reads.one(storeKey(file), level).thenApply(found -> found.map(
+                        each -> Records.read(each.value(), Stored.class).keys())
+                .orElse(Map.of()));
+    }
+
+    private static Bytes storeKey(Coordinate file) {
+        return SystemKeys.of("tuned/declared/" + file);
+    }
+}

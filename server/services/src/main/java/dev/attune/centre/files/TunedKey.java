@@ -1,0 +1,33 @@
+package dev.attune.centre.files;
+
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A config key whose current value was set by a tuning policy.
+ *
+ * @param declared the value that people released before the policy changed it
+ * @param tuned the current value
+ * @param policy the name of the policy
+ */
+public record TunedKey(String key, String declared, String tuned, String policy) {
+    /** Returns those of the tuned keys for which a content still has the declared value. */
+    public static List<TunedKey> unchangedIn(Coordinate file, Bytes content, List<TunedKey> keys) {
+        if (keys.isEmpty()) return keys;
+        Map<String, String> values = FileService.keys(file, content).orElse(Map.of());
+        return keys.stream()
+                .filter(each -> each.declared.equals(values.get(each.key)))
+                .toList();
+    }
+
+    /** Returns the content with the tuned value in place of each unchanged declared value. */
+    public static Bytes merge(Coordinate file, Bytes content, List<TunedKey> keys) {
+        Bytes merged = content;
+        for (TunedKey each : unchangedIn(file, content, keys))
+            merged = KeyEdits.set(file.file(), merged, each.key, each.tuned);
+        return merged;
+    }
+}

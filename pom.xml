@@ -19,6 +19,7 @@
     <module>core/raft</module>
     <module>core/paxos</module>
     <module>domain/access</module>
+    <module>domain/api</module>
     <module>domain/config</module>
     <module>domain/rollout</module>
     <module>domain/tuning</module>
@@ -70,6 +71,7 @@
     <guava.version>33.5.0-jre</guava.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <json-schema.version>1.5.9</json-schema.version>
+    <victools.version>4.38.0</victools.version>
     <re2j.version>1.8</re2j.version>
     <ddsketch.version>0.8.3</ddsketch.version>
     <!-- The newest whose generated code runs on the protobuf above. -->
@@ -133,6 +135,7 @@
       <dependency><groupId>dev.attune</groupId><artifactId>attune-tuning</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-access</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.attune</groupId><artifactId>attune-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-autopilot</artifactId><version>${project.version}</version></dependency>
@@ -163,6 +166,8 @@
       <dependency><groupId>com.h2database</groupId><artifactId>h2-mvstore</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema.version}</version></dependency>
+      <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-generator</artifactId><version>${victools.version}</version></dependency>
+      <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jackson</artifactId><version>${victools.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>com.datadoghq</groupId><artifactId>sketches-java</artifactId><version>${ddsketch.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${cel.version}</version></dependency>

@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-config</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-api</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

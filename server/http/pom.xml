@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-access</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-api</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

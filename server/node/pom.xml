@@ -24,6 +24,8 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-autopilot</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-generator</artifactId></dependency>
+    <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jackson</artifactId></dependency>
     <dependency>
       <groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId>
     </dependency>

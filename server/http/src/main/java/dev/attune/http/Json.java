@@ -68,6 +68,19 @@ public final class Json {
         }
     }
 
+    /** Reads a record that another version of Attune may have written: unknown and missing fields are accepted. */
+    public static <T extends Record> T readLeniently(JsonNode json, Class<T> type) {
+        try {
+            return MAPPER.reader()
+                    .withoutFeatures(
+                            DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                            DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                    .treeToValue(json, type);
+        } catch (JsonProcessingException e) {
+            throw malformed(e);
+        }
+    }
+
     /** Reads a tree; fails with {@code INVALID_ARGUMENT}. */
     public static JsonNode tree(Bytes json) {
         return read(json, JsonNode.class);

@@ -1,6 +1,6 @@
 package dev.attune.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.problem.Problem;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Locale;
@@ -23,16 +23,16 @@ public final class Problems {
     }
 
     static Reply reply(int status, ErrorCode code, String detail, String next) {
-        ObjectNode problem = Json.object();
-        problem.put(
-                "type",
-                "urn:attune:problem:" + code.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        problem.put("title", title(code));
-        problem.put("status", status);
-        problem.put("detail", detail);
-        problem.put("code", code.name());
-        problem.put("next", next);
-        problem.put("retry", code.retry().name());
+        String type =
+                "urn:attune:problem:" + code.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        var problem = new Problem(
+                type,
+                title(code),
+                status,
+                detail,
+                code.name(),
+                next,
+                code.retry().name());
         Reply reply = Reply.bytes(status, "application/problem+json", Json.write(problem));
         if (code == ErrorCode.OVERLOADED || code == ErrorCode.UNAVAILABLE || code == ErrorCode.NOT_LEADER)
             reply = reply.header("Retry-After", "1");

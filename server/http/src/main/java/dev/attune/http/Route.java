@@ -2,6 +2,7 @@ package dev.attune.http;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.http.RouteContract.Content;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,8 @@ public record Route(
         Map<String, String> query,
         List<Verb> verbs,
         int bodyBytesMax,
-        RouteHandler handler) {
+        RouteHandler handler,
+        RouteContract contract) {
     /** Body limit of a route that takes one, unless it says otherwise. */
     public static final int BODY_BYTES_MAX = 1 << 20;
 
@@ -42,42 +44,94 @@ public record Route(
         query = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(query));
     }
 
+    /** Returns a route that reads no body. */
+    public static Route of(
+            String method, String path, Permission permission, String operationId, RouteHandler handler) {
+        return new Route(
+                method, path, permission, operationId, "", Map.of(), List.of(), 0, handler, RouteContract.NONE);
+    }
+
     public static Route get(String path, Permission permission, String operationId, RouteHandler handler) {
-        return new Route("GET", path, permission, operationId, "", Map.of(), List.of(), 0, handler);
+        return of("GET", path, permission, operationId, handler);
     }
 
     public static Route put(String path, Permission permission, String operationId, RouteHandler handler) {
-        return new Route("PUT", path, permission, operationId, "", Map.of(), List.of(), BODY_BYTES_MAX, handler);
+        return of("PUT", path, permission, operationId, handler).body(BODY_BYTES_MAX);
     }
 
     public static Route post(String path, Permission permission, String operationId, RouteHandler handler) {
-        return new Route("POST", path, permission, operationId, "", Map.of(), List.of(), BODY_BYTES_MAX, handler);
+        return of("POST", path, permission, operationId, handler).body(BODY_BYTES_MAX);
     }
 
     public static Route delete(String path, Permission permission, String operationId, RouteHandler handler) {
-        return new Route("DELETE", path, permission, operationId, "", Map.of(), List.of(), 0, handler);
+        return of("DELETE", path, permission, operationId, handler);
     }
 
     /** With this line in the OpenAPI document. */
     public Route summary(String line) {
-        return new Route(method, path, permission, operationId, line, query, verbs, bodyBytesMax, handler);
+        return new Route(method, path, permission, operationId, line, query, verbs, bodyBytesMax, handler, contract);
     }
 
     /** Also takes the query parameter {@code name}. */
     public Route query(String name, String about) {
         Map<String, String> more = new LinkedHashMap<>(query);
         more.put(name, about);
-        return new Route(method, path, permission, operationId, summary, more, verbs, bodyBytesMax, handler);
+        return new Route(method, path, permission, operationId, summary, more, verbs, bodyBytesMax, handler, contract);
     }
 
     /** Demands these verbs on what {@code {env}}, {@code {app}} and {@code {file}} of the path name. */
     public Route needs(Verb... all) {
-        return new Route(method, path, permission, operationId, summary, query, List.of(all), bodyBytesMax, handler);
+        return new Route(
+                method, path, permission, operationId, summary, query, List.of(all), bodyBytesMax, handler, contract);
     }
 
     /** Reads bodies up to {@code bytesMax}. */
     public Route body(int bytesMax) {
-        return new Route(method, path, permission, operationId, summary, query, verbs, bytesMax, handler);
+        return new Route(method, path, permission, operationId, summary, query, verbs, bytesMax, handler, contract);
+    }
+
+    /** Returns a copy with another handler. */
+    public Route handledBy(RouteHandler other) {
+        return new Route(method, path, permission, operationId, summary, query, verbs, bodyBytesMax, other, contract);
+    }
+
+    /** Declares a JSON request body. */
+    public Route accepts(Class<? extends Record> type) {
+        return with(contract.withRequest(new Content("application/json", type)));
+    }
+
+    /** Declares a request body of text or bytes. */
+    public Route accepts(String mediaType) {
+        return with(contract.withRequest(new Content(mediaType, null)));
+    }
+
+    /** Declares a response without a body. */
+    public Route returns(int status) {
+        return with(contract.withResponse(status, null));
+    }
+
+    /** Declares a JSON response. */
+    public Route returns(int status, Class<? extends Record> type) {
+        return with(contract.withResponse(status, new Content("application/json", type)));
+    }
+
+    /** Declares a response of text or bytes. */
+    public Route returns(int status, String mediaType) {
+        return with(contract.withResponse(status, new Content(mediaType, null)));
+    }
+
+    /** Declares a stream of server-sent events, and one type of their data. */
+    public Route streams(Class<? extends Record> type) {
+        return with(contract.withResponse(200, new Content("text/event-stream", type)));
+    }
+
+    /** Declares request and response headers. */
+    public Route headers(ApiHeader... all) {
+        return with(contract.withHeaders(List.of(all)));
+    }
+
+    private Route with(RouteContract other) {
+        return new Route(method, path, permission, operationId, summary, query, verbs, bodyBytesMax, handler, other);
     }
 
     /** The names between braces in the path. */

@@ -1,7 +1,8 @@
 package dev.attune.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.attune.api.cluster.ClusterInfo;
+import dev.attune.api.cluster.MemberInfo;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
@@ -52,8 +53,8 @@ final class ClusterApi {
         this.client = builder.build();
     }
 
-    JsonNode call(String method, String path) throws IOException {
-        return call(method, path, Bytes.EMPTY);
+    ClusterInfo call(String method, String path) throws IOException {
+        return call(method, path, Bytes.EMPTY, ClusterInfo.class);
     }
 
     /**
@@ -61,10 +62,10 @@ final class ClusterApi {
      *
      * @param path below {@code /api/v1/cluster}
      */
-    JsonNode call(String method, String path, Bytes body) throws IOException {
+    <T extends Record> T call(String method, String path, Bytes body, Class<T> type) throws IOException {
         for (int i = 0; ; i++) {
             try {
-                return call(nodes.get(i), method, path, body);
+                return Json.readLeniently(call(nodes.get(i), method, path, body), type);
             } catch (AttuneException e) {
                 if (e.code() != ErrorCode.UNAVAILABLE || i == nodes.size() - 1) throw e;
             }
@@ -137,10 +138,10 @@ final class ClusterApi {
                 + ". Repeat the same command; that is safe even if this node has joined already.";
     }
 
-    /** What an answer says of one member; a missing node when it is none. */
-    static JsonNode member(JsonNode answer, MemberId id) {
-        for (JsonNode each : answer.path("members"))
-            if (each.path("id").asText().equals(id.value())) return each;
-        return MissingNode.getInstance();
+    /** Returns the member with this id, if the cluster has one. */
+    static Optional<MemberInfo> findMember(ClusterInfo cluster, MemberId id) {
+        return cluster.members().stream()
+                .filter(each -> id.value().equals(each.id()))
+                .findFirst();
     }
 }

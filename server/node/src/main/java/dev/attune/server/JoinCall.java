@@ -1,7 +1,10 @@
 package dev.attune.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.orEmpty;
+
+import dev.attune.api.cluster.AddMemberRequest;
+import dev.attune.api.cluster.ClusterInfo;
+import dev.attune.api.cluster.MemberInfo;
 import dev.attune.centre.cluster.Member;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.Json;
@@ -18,39 +21,33 @@ final class JoinCall {
 
     /** @param witness whether this node will vote and keep no data */
     static NodeOptions.Joining join(ClusterApi cluster, Member self, boolean witness) throws IOException {
-        ObjectNode body = Json.object()
-                .put("id", self.id().value())
-                .put("peerAddress", self.peerAddress())
-                .put("apiAddress", self.apiAddress())
-                .put("witness", witness);
+        var body = new AddMemberRequest(self.id().value(), self.peerAddress(), self.apiAddress(), witness);
         try {
-            return joining(cluster.call("POST", "/members", Json.write(body)), false);
+            return joining(cluster.call("POST", "/members", Json.write(body), ClusterInfo.class), false);
         } catch (AttuneException refused) {
             if (refused.code() != ErrorCode.ALREADY_EXISTS) throw refused;
             // Who has the name and the address of a voter is that voter, whose disk was lost. Nothing is changed here:
             // should the voter live, this node fails to take its port before it says anything to the others.
-            JsonNode status = cluster.call("GET", "");
-            JsonNode known = ClusterApi.member(status, self.id());
-            boolean same = known.path("peerAddress").asText().equals(self.peerAddress())
-                    && known.path("kind").asText().equals(witness ? "witness" : "voter");
+            ClusterInfo status = cluster.call("GET", "");
+            boolean same = ClusterApi.findMember(status, self.id())
+                    .filter(known -> self.peerAddress().equals(known.peerAddress())
+                            && known.kind().equals(witness ? "witness" : "voter"))
+                    .isPresent();
             if (!same) throw refused;
             return joining(status, true);
         }
     }
 
-    private static NodeOptions.Joining joining(JsonNode status, boolean returning) {
-        return new NodeOptions.Joining(status.path("networkId").asText(), members(status), returning);
+    private static NodeOptions.Joining joining(ClusterInfo status, boolean returning) {
+        return new NodeOptions.Joining(status.networkId(), members(status), returning);
     }
 
-    private static List<Member> members(JsonNode answer) {
+    private static List<Member> members(ClusterInfo answer) {
         List<Member> members = new ArrayList<>();
-        for (JsonNode each : answer.path("members")) {
-            String peerAddress = each.path("peerAddress").asText("");
+        for (MemberInfo each : answer.members()) {
+            String peerAddress = orEmpty(each.peerAddress());
             if (peerAddress.isEmpty()) continue;
-            members.add(new Member(
-                    new MemberId(each.path("id").asText()),
-                    peerAddress,
-                    each.path("apiAddress").asText("")));
+            members.add(new Member(new MemberId(each.id()), peerAddress, orEmpty(each.apiAddress())));
         }
         return members;
     }

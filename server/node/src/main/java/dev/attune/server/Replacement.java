@@ -1,10 +1,17 @@
 package dev.attune.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.cluster.ClusterInfo;
+import dev.attune.api.cluster.MemberInfo;
+import dev.attune.api.cluster.MemberList;
+import dev.attune.api.cluster.MemberReport;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -29,12 +36,15 @@ final class Replacement {
         if (dead.equals(self))
             throw refused(
                     "that is this node's own name. Give it a new one by --id; to bring a node back at its former address, leave --replace out");
-        JsonNode members = cluster.call("GET", "/members");
-        JsonNode member = ClusterApi.member(members, dead);
-        if (member.has("version"))
+        Map<String, MemberReport> members = new HashMap<>();
+        for (MemberReport each :
+                cluster.call("GET", "/members", Bytes.EMPTY, MemberList.class).members())
+            members.put(each.info().id(), each);
+        MemberReport member = members.get(dead.value());
+        if (member != null && member.replica().version() != null)
             throw refused("it is running. Stop it first, or name the member that is gone; see attune cluster doctor");
         // A node that has replaced it and lost its disk since is started by the same command.
-        if (member.isMissingNode() && ClusterApi.member(members, self).isMissingNode())
+        if (member == null && !members.containsKey(self.value()))
             throw refused("the cluster has no such member; see attune cluster members");
     }
 
@@ -59,11 +69,11 @@ final class Replacement {
     }
 
     private boolean step() throws IOException {
-        JsonNode status = cluster.call("GET", "");
-        JsonNode own = ClusterApi.member(status, self);
-        if (own.isMissingNode()) return false;
-        if (own.path("kind").asText().equals("learner")) cluster.call("POST", "/members/" + self + "/promote");
-        if (!ClusterApi.member(status, dead).isMissingNode()) cluster.call("DELETE", "/members/" + dead);
+        ClusterInfo status = cluster.call("GET", "");
+        Optional<MemberInfo> own = ClusterApi.findMember(status, self);
+        if (own.isEmpty()) return false;
+        if (own.get().kind().equals("learner")) cluster.call("POST", "/members/" + self + "/promote");
+        if (ClusterApi.findMember(status, dead).isPresent()) cluster.call("DELETE", "/members/" + dead);
         return true;
     }
 }

@@ -1,6 +1,7 @@
 package dev.attune.cli.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -64,6 +65,16 @@ public final class ApiClient {
     /** The answer to a GET, as JSON. */
     public JsonNode get(String path) {
         return call(ApiRequest.get(path));
+    }
+
+    /** Sends a GET request whose response is a record. */
+    public <T extends Record> ApiResponse<T> get(String path, Class<T> type) {
+        return call(ApiRequest.get(path), type);
+    }
+
+    /** Sends a request whose response is a record. */
+    public <T extends Record> ApiResponse<T> call(ApiRequest request, Class<T> type) {
+        return new ApiResponse<>(call(request), type);
     }
 
     /** The answer to any call, as JSON; missing when there is no body. */

@@ -42,6 +42,11 @@ public record ApiRequest(
         return new ApiRequest(method, path, Map.of("Content-Type", "application/json"), text, false);
     }
 
+    /** Returns a request with a record as its JSON body. */
+    public static ApiRequest json(String method, String path, Record body) {
+        return json(method, path, CliJson.tree(body));
+    }
+
     /** A call with bytes as they are. */
     public static ApiRequest raw(String method, String path, byte[] body) {
         return new ApiRequest(method, path, Map.of("Content-Type", "application/octet-stream"), body, false);

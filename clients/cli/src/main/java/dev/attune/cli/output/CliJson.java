@@ -1,17 +1,23 @@
 package dev.attune.cli.output;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.util.Locale;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /** JSON in and out. What it writes cannot drive a terminal and still parses to the same values. */
 public final class CliJson {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = new ObjectMapper()
+            .setAnnotationIntrospector(new AbsentFieldDefaults())
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private CliJson() {}
 
@@ -31,6 +37,29 @@ public final class CliJson {
         } catch (java.io.IOException e) {
             throw new IllegalArgumentException("not JSON: " + e.getMessage(), e);
         }
+    }
+
+    /** Converts a server's document to its record. Unknown fields are ignored. */
+    public static <T extends Record> T read(JsonNode json, Class<T> type) {
+        try {
+            if (json.isObject()) return MAPPER.treeToValue(json, type);
+        } catch (JsonProcessingException e) {
+            throw unexpected(type, e);
+        }
+        throw unexpected(type, null);
+    }
+
+    private static AttuneException unexpected(Class<?> type, @Nullable Throwable cause) {
+        return new AttuneException(
+                ErrorCode.INTERNAL,
+                "the response is not a valid " + type.getSimpleName()
+                        + "; check the address and the version of the server",
+                cause);
+    }
+
+    /** Converts a record, or a list or map of records, to JSON. */
+    public static JsonNode tree(Object value) {
+        return MAPPER.valueToTree(value);
     }
 
     /** A list or an object in a cell of a table: {@code a,b} or {@code a=1,b=2}. */

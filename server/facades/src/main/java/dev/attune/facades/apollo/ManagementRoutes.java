@@ -104,16 +104,8 @@ final class ManagementRoutes implements Routes {
 
     private static Route item(String method, String path, RouteHandler handler) {
         String name = "apolloItem" + method + (path.startsWith("/encoded") ? "Encoded" : "");
-        return new Route(
-                method,
-                NAMESPACE + path,
-                Permission.KNOWN,
-                name,
-                "",
-                Map.of(),
-                List.of(),
-                Route.BODY_BYTES_CAP,
-                handler);
+        return Route.of(method, NAMESPACE + path, Permission.KNOWN, name, handler)
+                .body(Route.BODY_BYTES_CAP);
     }
 
     private static String key(Request request, boolean encoded) {

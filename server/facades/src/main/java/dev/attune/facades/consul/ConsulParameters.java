@@ -22,16 +22,7 @@ final class ConsulParameters {
 
     /** Adds the route. Its handler runs only for requests that pass the check. */
     void add(Route route) {
-        Route checked = new Route(
-                        route.method(),
-                        route.path(),
-                        route.permission(),
-                        route.operationId(),
-                        route.summary(),
-                        route.query(),
-                        route.verbs(),
-                        route.bodyBytesMax(),
-                        request -> handle(route, request))
+        Route checked = route.handledBy(request -> handle(route, request))
                 .query("dc", "the datacenter")
                 .query("ns", "the namespace")
                 .query("partition", "the admin partition")

@@ -6,9 +6,6 @@ import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Adds Nacos' HTTP routes to a table. Each route authenticates the caller and refuses {@link UnsupportedFields} first. */
@@ -55,18 +52,17 @@ final class NacosRouter {
 
     private void add(
             NacosApi api, String method, String path, String operationId, int bodyBytesMax, CallHandler handler) {
-        Map<String, String> query = new HashMap<>();
-        Parameters.NAMES.forEach(name -> query.put(name, "as in Nacos"));
-        UnsupportedFields.names().forEach(name -> query.put(name, "refused"));
         String id = api == NacosApi.V1 ? operationId : operationId + api.name().substring(1);
         // The token can be in the form, so the listener cannot authenticate the caller.
-        table.add(new Route(
-                method, "/nacos" + path, Permission.PUBLIC, id, "", query, List.of(), bodyBytesMax, request -> {
-                    Parameters parameters = new Parameters(request, api);
-                    return callers.of(Callers.findToken(request, parameters)).thenCompose(caller -> {
-                        UnsupportedFields.requireNone(parameters::get, !method.equals("GET"));
-                        return handler.handle(new HttpCall(request, caller, parameters));
-                    });
-                }));
+        Route route = Route.of(method, "/nacos" + path, Permission.PUBLIC, id, request -> {
+            Parameters parameters = new Parameters(request, api);
+            return callers.of(Callers.findToken(request, parameters)).thenCompose(caller -> {
+                UnsupportedFields.requireNone(parameters::get, !method.equals("GET"));
+                return handler.handle(new HttpCall(request, caller, parameters));
+            });
+        });
+        for (String name : Parameters.NAMES) route = route.query(name, "as in Nacos");
+        for (String name : UnsupportedFields.names()) route = route.query(name, "refused");
+        table.add(route.body(bodyBytesMax));
     }
 }

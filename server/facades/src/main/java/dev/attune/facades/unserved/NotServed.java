@@ -8,7 +8,6 @@ import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -42,18 +41,10 @@ public final class NotServed implements Routes {
     @Override
     public void mount(RouteTable table) {
         for (String method : List.of("GET", "POST", "PUT", "DELETE"))
-            table.add(new Route(
-                    method,
-                    "/{call*}",
-                    Permission.PUBLIC,
-                    facade + "NotServed" + method,
-                    "",
-                    Map.of(),
-                    List.of(),
-                    Route.BODY_BYTES_CAP,
-                    request -> {
+            table.add(Route.of(method, "/{call*}", Permission.PUBLIC, facade + "NotServed" + method, request -> {
                         throw refusal(method + " /" + request.path("call"), client(request));
-                    }));
+                    })
+                    .body(Route.BODY_BYTES_CAP));
     }
 
     private static String client(Request request) {

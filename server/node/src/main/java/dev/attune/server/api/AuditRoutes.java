@@ -1,20 +1,24 @@
 package dev.attune.server.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.positiveOrNull;
+import static dev.attune.api.ApiValues.time;
+import static java.util.Objects.requireNonNullElse;
+
 import dev.attune.access.Permission;
+import dev.attune.api.audit.AuditPage;
+import dev.attune.api.audit.AuditSettingsRequest;
+import dev.attune.api.audit.AuditSettingsResponse;
+import dev.attune.api.audit.AuditVerification;
 import dev.attune.centre.audit.AuditTrail;
 import dev.attune.config.audit.AuditLink;
+import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
-import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** The audit records over HTTP, for administrators. */
 public final class AuditRoutes implements Routes {
@@ -33,16 +37,18 @@ public final class AuditRoutes implements Routes {
                 .query("to", "only before this time")
                 .query("before", "only records with smaller numbers; from the page before")
                 .query("limit", "most records of the page, 1 to 500; 50 when absent")
+                .returns(200, AuditPage.class)
                 .summary("Who changed what, newest first."));
         table.add(Route.get("/api/v1/audit/verify", Permission.ADMIN, "verifyAudit", this::verify)
+                .returns(200, AuditVerification.class)
                 .summary("Checks the chain of hashes over every record."));
         table.add(Route.get("/api/v1/audit/settings", Permission.ADMIN, "getAuditSettings", this::settings)
+                .returns(200, AuditSettingsResponse.class)
                 .summary("What is recorded besides what always is."));
-        table.add(
-                Route.put("/api/v1/audit/settings", Permission.ADMIN, "putAuditSettings", this::putSettings)
-                        .summary(
-                                "Sets whether raw keys, leases and secret reads are recorded, and how many records are kept:"
-                                        + " {\"keys\": true, \"secretReads\": true, \"keepRecords\": 1000000}; what is left out stays"));
+        table.add(Route.put("/api/v1/audit/settings", Permission.ADMIN, "putAuditSettings", this::putSettings)
+                .accepts(AuditSettingsRequest.class)
+                .returns(200, AuditSettingsResponse.class)
+                .summary("Changes the audit settings. Absent fields keep their values."));
     }
 
     private CompletableFuture<Reply> list(Request request) {
@@ -53,66 +59,53 @@ public final class AuditRoutes implements Routes {
                 request.queryTime("from", 0),
                 request.queryTime("to", Long.MAX_VALUE));
         return trail.list(request.principal(), wish, request.queryLong("before", 0), limit)
-                .thenApply(page -> {
-                    ObjectNode json = Json.object();
-                    ArrayNode array = json.putArray("records");
-                    page.links().forEach(each -> array.add(json(each)));
-                    if (page.before() > 0) json.put("before", page.before());
-                    else json.putNull("before");
-                    return Reply.json(200, json);
-                });
+                .thenApply(page -> Reply.json(
+                        200,
+                        new AuditPage(
+                                page.links().stream().map(AuditRoutes::toEntry).toList(),
+                                positiveOrNull(page.before()))));
     }
 
     private CompletableFuture<Reply> settings(Request request) {
         return trail.settings(request.principal())
-                .thenApply(now -> Reply.json(
-                        200,
-                        Json.object()
-                                .put("keys", now.keys())
-                                .put("keepRecords", now.keepRecords())
-                                .put("secretReads", now.secretReads())));
+                .thenApply(now ->
+                        Reply.json(200, new AuditSettingsResponse(now.keys(), now.keepRecords(), now.secretReads())));
     }
 
     private CompletableFuture<Reply> putSettings(Request request) {
-        Wanted wanted = request.json(Wanted.class);
+        AuditSettingsRequest wanted = request.json(AuditSettingsRequest.class);
         return trail.settings(request.principal())
-                .thenCompose(now -> trail.put(request.principal(), wanted.over(now)))
+                .thenCompose(now -> trail.put(request.principal(), merge(now, wanted)))
                 .thenCompose(done -> settings(request));
     }
 
-    /** The body of new settings. */
-    record Wanted(@Nullable Boolean keys, @Nullable Long keepRecords, @Nullable Boolean secretReads) {
-        AuditSettings over(AuditSettings now) {
-            boolean on = keys == null ? now.keys() : keys;
-            boolean bound = on && !now.keys() && now.keepRecords() == 0;
-            long otherwise = bound ? AuditSettings.KEEP_WITH_KEYS : now.keepRecords();
-            return new AuditSettings(
-                    on,
-                    keepRecords == null ? otherwise : keepRecords,
-                    secretReads == null ? now.secretReads() : secretReads);
-        }
+    private static AuditSettings merge(AuditSettings now, AuditSettingsRequest wanted) {
+        boolean keys = requireNonNullElse(wanted.keys(), now.keys());
+        boolean needsLimit = keys && !now.keys() && now.keepRecords() == 0;
+        return new AuditSettings(
+                keys,
+                requireNonNullElse(wanted.keepRecords(), needsLimit ? AuditSettings.KEEP_WITH_KEYS : now.keepRecords()),
+                requireNonNullElse(wanted.secretReads(), now.secretReads()));
     }
 
-    private static ObjectNode json(AuditLink link) {
-        return Json.object()
-                .put("number", link.number())
-                .put("revision", link.revision())
-                .put("time", Instant.ofEpochMilli(link.record().timeMillis()).toString())
-                .put("who", link.record().who())
-                .put("action", link.record().action())
-                .put("target", link.record().target())
-                .put("detail", link.record().detail())
-                .put("hash", link.hash());
+    private static AuditPage.Entry toEntry(AuditLink link) {
+        AuditRecord record = link.record();
+        return new AuditPage.Entry(
+                link.number(),
+                link.revision(),
+                time(record.timeMillis()),
+                record.who(),
+                record.action(),
+                record.target(),
+                record.detail(),
+                link.hash());
     }
 
     private CompletableFuture<Reply> verify(Request request) {
         return trail.verify(request.principal())
                 .thenApply(verdict -> Reply.json(
                         200,
-                        Json.object()
-                                .put("intact", verdict.problem().isEmpty())
-                                .put("records", verdict.links())
-                                .put("head", verdict.head())
-                                .put("problem", verdict.problem())));
+                        new AuditVerification(
+                                verdict.problem().isEmpty(), verdict.links(), verdict.head(), verdict.problem())));
     }
 }

@@ -1,10 +1,15 @@
 package dev.attune.server.api;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.time;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
+import dev.attune.api.access.BrowserSessionInfo;
+import dev.attune.api.access.BrowserSessionRequest;
+import dev.attune.api.access.OpenedSession;
+import dev.attune.api.access.SessionLink;
 import dev.attune.centre.auth.BrowserSessions;
-import dev.attune.http.Json;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -13,10 +18,8 @@ import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** How a browser logs in and out. What it then holds lies in a cookie that no script can read. */
 public final class BrowserSessionRoutes implements Routes {
@@ -35,14 +38,19 @@ public final class BrowserSessionRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.post(PATH, Permission.PUBLIC, "sessionOpen", this::open)
-                .summary(
-                        "Opens a session for a page of this node, by a token, or by the code of a link: {\"code\": \"…\"}."
-                                + " It is a cookie with the token's rights, for 12 hours at most"));
+                .accepts(BrowserSessionRequest.class)
+                .returns(201, OpenedSession.class)
+                .headers(ApiHeader.SET_COOKIE)
+                .summary("Opens a browser session of at most 12 hours, with a token or the code of a link."));
         table.add(Route.get(PATH, Permission.PUBLIC, "sessionShow", this::show)
+                .returns(200, BrowserSessionInfo.class)
                 .summary("Whether this browser has a session, whose it is, and when it ends"));
         table.add(Route.delete(PATH, Permission.KNOWN, "sessionEnd", this::end)
+                .returns(204)
+                .headers(ApiHeader.SET_COOKIE)
                 .summary("Ends the session of this browser"));
         table.add(Route.post(PATH + "/links", Permission.KNOWN, "sessionLink", this::link)
+                .returns(201, SessionLink.class)
                 .summary("Makes the code of a link that opens one session within a minute"));
     }
 
@@ -58,19 +66,22 @@ public final class BrowserSessionRoutes implements Routes {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "Sec-Fetch-Site: " + site.get() + " (expected: same-origin, a request by a page of this node)");
-        String code = request.body().isEmpty() ? null : request.json(Link.class).code();
+        String code = request.body().isEmpty()
+                ? null
+                : request.json(BrowserSessionRequest.class).code();
         return (code == null ? sessions.open(request.principal()) : sessions.follow(code)).thenApply(opened -> {
             long seconds = Math.max(1, (opened.expiresMillis() - clock.millis()) / 1_000);
-            return Reply.json(201, expires(opened.expiresMillis()))
+            return Reply.json(201, new OpenedSession(time(opened.expiresMillis())))
                     .header("Set-Cookie", cookie.set(opened.secret(), request.header("Origin"), seconds));
         });
     }
 
     private CompletableFuture<Reply> show(Request request) {
         Principal caller = request.principal();
-        boolean open = BrowserSessions.isSession(caller);
-        ObjectNode json = open ? expires(caller.expiresMillis()).put("name", caller.name()) : Json.object();
-        return Reply.json(200, json.put("open", open)).now();
+        var session = BrowserSessions.isSession(caller)
+                ? new BrowserSessionInfo(time(caller.expiresMillis()), caller.name(), true)
+                : new BrowserSessionInfo(null, null, false);
+        return Reply.json(200, session).now();
     }
 
     private CompletableFuture<Reply> end(Request request) {
@@ -80,13 +91,6 @@ public final class BrowserSessionRoutes implements Routes {
 
     private CompletableFuture<Reply> link(Request request) {
         return sessions.link(request.principal())
-                .thenApply(link -> Reply.json(201, expires(link.expiresMillis()).put("code", link.secret())));
+                .thenApply(link -> Reply.json(201, new SessionLink(time(link.expiresMillis()), link.secret())));
     }
-
-    private static ObjectNode expires(long millis) {
-        return Json.object().put("expires", Instant.ofEpochMilli(millis).toString());
-    }
-
-    /** The body that opens a session by a link. */
-    record Link(@Nullable String code) {}
 }

@@ -1,8 +1,12 @@
 package dev.attune.server.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.attune.http.Json;
+import static dev.attune.api.ApiValues.emptyToNull;
+
+import dev.attune.api.kv.KvChangeEvent;
+import dev.attune.api.kv.KvEntry;
+import dev.attune.api.kv.KvRange;
+import dev.attune.api.kv.LeaseInfo;
+import dev.attune.api.kv.TxnResponse;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyValue;
@@ -12,102 +16,98 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Keys, events and results as JSON. Bytes that are UTF-8 appear as text under their name, others, and all when asked
- * for, in Base64 under their name with {@code Base64} appended.
- */
+/** Converts keys, events and results to the records of the REST API. With {@code base64}, text is encoded too. */
 final class KvJson {
     private KvJson() {}
 
-    static ObjectNode keyValue(KeyValue kv, boolean base64) {
-        ObjectNode json = Json.object();
-        putBytes(json, "key", kv.key(), base64);
-        if (!kv.isDeleted()) putBytes(json, "value", kv.value(), base64);
-        json.put("createRevision", kv.createRevision());
-        json.put("modRevision", kv.modRevision());
-        json.put("version", kv.version());
-        json.put("leaseId", Long.toString(kv.leaseId()));
-        return json;
+    /** Bytes in one of their two JSON forms. */
+    private record Encoded(@Nullable String text, @Nullable String base64) {}
+
+    static KvEntry toEntry(KeyValue kv, boolean base64) {
+        Encoded key = encode(kv.key(), base64);
+        Encoded value = kv.isDeleted() ? new Encoded(null, null) : encode(kv.value(), base64);
+        return new KvEntry(
+                key.text,
+                key.base64,
+                value.text,
+                value.base64,
+                kv.createRevision(),
+                kv.modRevision(),
+                kv.version(),
+                Long.toString(kv.leaseId()));
     }
 
-    static ObjectNode range(OperationResult.Range range, boolean base64) {
-        ObjectNode json = Json.object();
-        addAll(json.putArray("keys"), range.keyValues(), base64);
-        json.put("more", range.more());
-        json.put("count", range.count());
-        return json;
+    static LeaseInfo.Key toLeaseKey(Bytes key) {
+        Encoded encoded = encode(key, false);
+        return new LeaseInfo.Key(encoded.text, encoded.base64);
     }
 
-    static ObjectNode event(Event event, boolean base64) {
-        ObjectNode json = Json.object();
-        json.put("type", event.isDelete() ? "delete" : "put");
-        json.setAll(keyValue(event.keyValue(), base64));
-        KeyValue previous = event.previous();
-        if (previous != null) json.set("previous", keyValue(previous, base64));
-        return json;
+    static KvRange toRange(OperationResult.Range range, boolean base64) {
+        return new KvRange(toEntries(range.keyValues(), base64), range.more(), range.count());
     }
 
-    static ObjectNode result(OperationResult result, boolean base64) {
-        return result.match(new OperationResult.Cases<ObjectNode>() {
+    static KvChangeEvent.Entry toEvent(Event event, boolean base64) {
+        return new KvChangeEvent.Entry(
+                event.isDelete() ? "delete" : "put",
+                toEntry(event.keyValue(), base64),
+                toEntryOrNull(event.previous(), base64));
+    }
+
+    static List<TxnResponse.Result> toResults(OperationResult.Txn txn, boolean base64) {
+        return txn.results().stream().map(each -> toResult(each, base64)).toList();
+    }
+
+    private static TxnResponse.Result toResult(OperationResult result, boolean base64) {
+        return result.match(new OperationResult.Cases<TxnResponse.Result>() {
             @Override
-            public ObjectNode range(OperationResult.Range r) {
-                return wrap("get", KvJson.range(r, base64));
+            public TxnResponse.Result range(OperationResult.Range range) {
+                return new TxnResponse.Result(toRange(range, base64), null, null, null);
             }
 
             @Override
-            public ObjectNode put(OperationResult.Put p) {
-                ObjectNode json = Json.object();
-                KeyValue previous = p.previous();
-                if (previous != null) json.set("previous", keyValue(previous, base64));
-                return wrap("put", json);
+            public TxnResponse.Result put(OperationResult.Put put) {
+                return new TxnResponse.Result(
+                        null, new TxnResponse.Put(toEntryOrNull(put.previous(), base64)), null, null);
             }
 
             @Override
-            public ObjectNode delete(OperationResult.Delete d) {
-                ObjectNode json = Json.object().put("deleted", d.deleted());
-                if (!d.previous().isEmpty()) addAll(json.putArray("previous"), d.previous(), base64);
-                return wrap("delete", json);
+            public TxnResponse.Result delete(OperationResult.Delete delete) {
+                var deleted =
+                        new TxnResponse.Delete(delete.deleted(), emptyToNull(toEntries(delete.previous(), base64)));
+                return new TxnResponse.Result(null, null, deleted, null);
             }
 
             @Override
-            public ObjectNode txn(OperationResult.Txn t) {
-                return wrap("txn", KvJson.txn(t, base64));
+            public TxnResponse.Result txn(OperationResult.Txn txn) {
+                return new TxnResponse.Result(
+                        null, null, null, new TxnResponse.Nested(txn.succeeded(), toResults(txn, base64)));
             }
         });
     }
 
-    static ObjectNode txn(OperationResult.Txn txn, boolean base64) {
-        ObjectNode json = Json.object().put("succeeded", txn.succeeded());
-        ArrayNode results = json.putArray("results");
-        txn.results().forEach(each -> results.add(result(each, base64)));
-        return json;
+    private static @Nullable KvEntry toEntryOrNull(@Nullable KeyValue kv, boolean base64) {
+        return kv == null ? null : toEntry(kv, base64);
     }
 
-    static void putBytes(ObjectNode json, String name, Bytes bytes, boolean base64) {
+    private static List<KvEntry> toEntries(List<KeyValue> all, boolean base64) {
+        return all.stream().map(each -> toEntry(each, base64)).toList();
+    }
+
+    private static Encoded encode(Bytes bytes, boolean base64) {
         if (!base64) {
             try {
-                json.put(
-                        name,
+                return new Encoded(
                         StandardCharsets.UTF_8
                                 .newDecoder()
                                 .decode(ByteBuffer.wrap(bytes.unsafeArray()))
-                                .toString());
-                return;
+                                .toString(),
+                        null);
             } catch (CharacterCodingException e) {
                 // Not text: falls through to Base64, which loses nothing.
             }
         }
-        json.put(name + "Base64", Base64.getEncoder().encodeToString(bytes.unsafeArray()));
-    }
-
-    private static ObjectNode wrap(String name, ObjectNode inner) {
-        ObjectNode json = Json.object();
-        json.set(name, inner);
-        return json;
-    }
-
-    private static void addAll(ArrayNode array, List<KeyValue> all, boolean base64) {
-        all.forEach(each -> array.add(keyValue(each, base64)));
+        return new Encoded(null, Base64.getEncoder().encodeToString(bytes.unsafeArray()));
     }
 }

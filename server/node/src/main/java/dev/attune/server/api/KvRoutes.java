@@ -1,10 +1,18 @@
 package dev.attune.server.api;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
+import dev.attune.api.kv.CompactRequest;
+import dev.attune.api.kv.CompactResponse;
+import dev.attune.api.kv.KvDeleteResponse;
+import dev.attune.api.kv.KvEntry;
+import dev.attune.api.kv.KvPutResponse;
+import dev.attune.api.kv.KvRangeResponse;
+import dev.attune.api.kv.TxnRequest;
+import dev.attune.api.kv.TxnResponse;
 import dev.attune.centre.keys.KeyService;
 import dev.attune.centre.keys.UserKeys;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.EntityTags;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
@@ -41,17 +49,32 @@ public final class KvRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(ReadQuery.declare(Route.get("/api/v1/kv/{key*}", Permission.READ_KEYS, "kvGet", this::get)
+                .returns(200, KvEntry.class)
+                .returns(200, "application/octet-stream")
+                .headers(ApiHeader.REVISION, ApiHeader.ETAG, ApiHeader.VERSION)
                 .summary("One key: its bytes, or with 'Accept: application/json' its metadata too")
                 .query("revision", "as of this revision; 0 for the newest")
                 .query("base64", "JSON with the value in Base64")));
         table.add(Route.put("/api/v1/kv/{key*}", Permission.WRITE_KEYS, "kvPut", this::put)
+                .accepts("application/octet-stream")
+                .returns(200, KvPutResponse.class)
+                .headers(
+                        ApiHeader.IF_MATCH,
+                        ApiHeader.IF_NONE_MATCH,
+                        ApiHeader.REQUEST_ID,
+                        ApiHeader.REVISION,
+                        ApiHeader.ETAG)
                 .summary("Sets a key to the body's bytes")
                 .query("lease", "attaches the key to this lease")
                 .query("prevRevision", "only if the key was last changed at this revision; 0: only if absent"));
         table.add(Route.delete("/api/v1/kv/{key*}", Permission.WRITE_KEYS, "kvDelete", this::delete)
+                .returns(200, KvDeleteResponse.class)
+                .headers(ApiHeader.IF_MATCH, ApiHeader.IF_NONE_MATCH, ApiHeader.REQUEST_ID, ApiHeader.REVISION)
                 .summary("Removes a key")
                 .query("prevRevision", "only if the key was last changed at this revision"));
         table.add(ReadQuery.declare(Route.get("/api/v1/kv", Permission.READ_KEYS, "kvRange", this::range)
+                .returns(200, KvRangeResponse.class)
+                .headers(ApiHeader.REVISION)
                 .summary("The keys with a prefix, or from start to before end")
                 .query("prefix", "every key that begins so; empty for all")
                 .query("start", "first key, instead of prefix")
@@ -64,12 +87,20 @@ public final class KvRoutes implements Routes {
                 .query("countOnly", "only how many")
                 .query("base64", "keys and values in Base64")));
         table.add(Route.delete("/api/v1/kv", Permission.WRITE_KEYS, "kvDeletePrefix", this::deletePrefix)
+                .returns(200, KvDeleteResponse.class)
+                .headers(ApiHeader.REQUEST_ID, ApiHeader.REVISION)
                 .summary("Removes every key with a prefix, at one revision")
                 .query("prefix", "not empty"));
         table.add(Route.post("/api/v1/kv/txn", Permission.WRITE_KEYS, "kvTxn", this::txn)
+                .accepts(TxnRequest.class)
+                .returns(200, TxnResponse.class)
+                .headers(ApiHeader.REQUEST_ID, ApiHeader.REVISION)
                 .summary("Compares, then one of two lists of operations, all at one revision")
                 .query("base64", "keys and values of the answer in Base64"));
         table.add(Route.post("/api/v1/kv/compact", Permission.ADMIN, "kvCompact", this::compact)
+                .accepts(CompactRequest.class)
+                .returns(200, CompactResponse.class)
+                .headers(ApiHeader.REVISION)
                 .summary("Forgets history before a revision"));
     }
 
@@ -84,7 +115,7 @@ public final class KvRoutes implements Routes {
             if (found.isEmpty()) throw new AttuneException(ErrorCode.NOT_FOUND, "The key does not exist.");
             KeyValue kv = found.get(0);
             Reply reply = json
-                    ? Reply.json(200, KvJson.keyValue(kv, base64))
+                    ? Reply.json(200, KvJson.toEntry(kv, base64))
                     : Reply.bytes(200, "application/octet-stream", kv.value());
             return reply.revision(done.revision())
                     .header("ETag", "\"" + kv.modRevision() + "\"")
@@ -96,7 +127,7 @@ public final class KvRoutes implements Routes {
         Bytes key = request.pathBytes("key");
         Operation put = Operation.Put.of(key, request.body()).withLease(request.queryLong("lease", 0));
         return guarded(request, key, put).thenApply(done -> {
-            ObjectNode json = Json.object().put("revision", done.revision());
+            var json = new KvPutResponse(done.revision());
             return Reply.json(200, json).revision(done.revision()).header("ETag", "\"" + done.revision() + "\"");
         });
     }
@@ -171,7 +202,7 @@ public final class KvRoutes implements Routes {
                 .atRevision(request.queryLong("revision", 0))
                 .withView(view);
         return keys.readPage(request.principal(), range, ReadLevel.of(request)).thenApply(done -> {
-            ObjectNode json = KvJson.range(rangeOf(done), base64).put("revision", done.revision());
+            var json = new KvRangeResponse(KvJson.toRange(rangeOf(done), base64), done.revision());
             return Reply.json(200, json).revision(done.revision());
         });
     }
@@ -191,16 +222,16 @@ public final class KvRoutes implements Routes {
         Operation txn = TxnJson.read(Json.tree(request.body()));
         return mutate(request, txn).thenApply(done -> {
             OperationResult.Txn result = (OperationResult.Txn) Objects.requireNonNull(done.result());
-            ObjectNode json = KvJson.txn(result, base64).put("revision", done.revision());
+            var json = new TxnResponse(result.succeeded(), KvJson.toResults(result, base64), done.revision());
             return Reply.json(200, json).revision(done.revision());
         });
     }
 
     private CompletableFuture<Reply> compact(Request request) {
-        long revision = request.json(Compaction.class).revision();
+        long revision = request.json(CompactRequest.class).revision();
         return keys.compact(request.principal(), revision)
-                .thenApply(done -> Reply.json(200, Json.object().put("compactedBefore", revision))
-                        .revision(done.revision()));
+                .thenApply(
+                        done -> Reply.json(200, new CompactResponse(revision)).revision(done.revision()));
     }
 
     private CompletableFuture<CommandResult> mutate(Request request, Operation operation) {
@@ -211,7 +242,7 @@ public final class KvRoutes implements Routes {
     }
 
     private static Reply deleted(CommandResult done, long deleted) {
-        ObjectNode json = Json.object().put("revision", done.revision()).put("deleted", deleted);
+        var json = new KvDeleteResponse(done.revision(), deleted);
         return Reply.json(200, json).revision(done.revision());
     }
 
@@ -222,7 +253,4 @@ public final class KvRoutes implements Routes {
     private static OperationResult.Range rangeOf(CommandResult done) {
         return (OperationResult.Range) Objects.requireNonNull(done.result());
     }
-
-    /** The body of a compaction. */
-    record Compaction(long revision) {}
 }

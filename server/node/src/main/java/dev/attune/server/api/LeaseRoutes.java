@@ -1,11 +1,14 @@
 package dev.attune.server.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
+import dev.attune.api.kv.GrantedLease;
+import dev.attune.api.kv.LeaseInfo;
+import dev.attune.api.kv.LeaseList;
+import dev.attune.api.kv.LeaseRenewal;
+import dev.attune.api.kv.LeaseRequest;
 import dev.attune.centre.keys.KeyService;
 import dev.attune.centre.keyspace.LeaseTracker;
-import dev.attune.http.Json;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -27,54 +30,57 @@ public final class LeaseRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.post("/api/v1/leases", Permission.WRITE_KEYS, "leaseGrant", this::grant)
-                .summary("Grants a lease: {\"ttlMillis\": 10000}"));
+                .accepts(LeaseRequest.class)
+                .returns(201, GrantedLease.class)
+                .headers(ApiHeader.REVISION)
+                .summary("Grants a lease."));
         table.add(Route.get("/api/v1/leases", Permission.READ, "leaseList", this::list)
+                .returns(200, LeaseList.class)
                 .summary("Every lease's id"));
         table.add(Route.get("/api/v1/leases/{id}", Permission.READ_KEYS, "leaseGet", this::get)
+                .returns(200, LeaseInfo.class)
                 .summary("A lease, what is left of its time, and its keys"));
         table.add(Route.post("/api/v1/leases/{id}/keepalive", Permission.WRITE_KEYS, "leaseKeepAlive", this::keepAlive)
+                .returns(200, LeaseRenewal.class)
                 .summary("Gives a lease its full time again"));
         table.add(Route.delete("/api/v1/leases/{id}", Permission.WRITE_KEYS, "leaseRevoke", this::revoke)
+                .returns(204)
+                .headers(ApiHeader.REVISION)
                 .summary("Ends a lease and deletes its keys"));
     }
 
     private CompletableFuture<Reply> grant(Request request) {
-        long ttlMillis = request.json(Grant.class).ttlMillis();
+        long ttlMillis = request.json(LeaseRequest.class).ttlMillis();
         if (ttlMillis < LeaseTracker.TTL_MILLIS_MIN)
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "ttlMillis: " + ttlMillis + " (expected: >= " + LeaseTracker.TTL_MILLIS_MIN + ")");
         long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        return keys.grantLease(request.principal(), id, ttlMillis).thenApply(done -> {
-            ObjectNode json = Json.object().put("id", Long.toString(id)).put("ttlMillis", ttlMillis);
-            return Reply.json(201, json).revision(done.revision());
-        });
+        return keys.grantLease(request.principal(), id, ttlMillis)
+                .thenApply(done -> Reply.json(201, new GrantedLease(Long.toString(id), ttlMillis))
+                        .revision(done.revision()));
     }
 
     private CompletableFuture<Reply> list(Request request) {
-        return keys.leases(request.principal()).thenApply(all -> {
-            ObjectNode json = Json.object();
-            ArrayNode ids = json.putArray("leases");
-            all.forEach(each -> ids.add(Long.toString(each)));
-            return Reply.json(200, json);
-        });
+        return keys.leases(request.principal())
+                .thenApply(all -> Reply.json(
+                        200, new LeaseList(all.stream().map(String::valueOf).toList())));
     }
 
     private CompletableFuture<Reply> get(Request request) {
-        return keys.lease(request.principal(), id(request)).thenApply(lease -> {
-            ObjectNode json = Json.object()
-                    .put("id", Long.toString(lease.id()))
-                    .put("ttlMillis", lease.ttlMillis())
-                    .put("remainingMillis", lease.remainingMillis());
-            ArrayNode attached = json.putArray("keys");
-            lease.keys().forEach(key -> KvJson.putBytes(attached.addObject(), "key", key, false));
-            return Reply.json(200, json);
-        });
+        return keys.lease(request.principal(), id(request))
+                .thenApply(lease -> Reply.json(
+                        200,
+                        new LeaseInfo(
+                                Long.toString(lease.id()),
+                                lease.ttlMillis(),
+                                lease.remainingMillis(),
+                                lease.keys().stream().map(KvJson::toLeaseKey).toList())));
     }
 
     private CompletableFuture<Reply> keepAlive(Request request) {
         return keys.keepAlive(request.principal(), id(request))
-                .thenApply(ttlMillis -> Reply.json(200, Json.object().put("ttlMillis", ttlMillis)));
+                .thenApply(ttlMillis -> Reply.json(200, new LeaseRenewal(ttlMillis)));
     }
 
     private CompletableFuture<Reply> revoke(Request request) {
@@ -89,7 +95,4 @@ public final class LeaseRoutes implements Routes {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "lease id: not a whole number", e);
         }
     }
-
-    /** The body of a grant. */
-    record Grant(long ttlMillis) {}
 }

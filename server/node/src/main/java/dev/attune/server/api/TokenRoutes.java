@@ -1,18 +1,33 @@
 package dev.attune.server.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.emptyToNull;
+import static dev.attune.api.ApiValues.orEmpty;
+import static dev.attune.api.ApiValues.time;
+import static dev.attune.api.ApiValues.timeOrNull;
+import static java.util.Objects.requireNonNullElse;
+
 import dev.attune.access.Grant;
 import dev.attune.access.KeyGrant;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.access.Verb;
+import dev.attune.api.access.CallerInfo;
+import dev.attune.api.access.CreatedToken;
+import dev.attune.api.access.GrantInfo;
+import dev.attune.api.access.GrantRequest;
+import dev.attune.api.access.GroupList;
+import dev.attune.api.access.GroupRequest;
+import dev.attune.api.access.KeyGrantInfo;
+import dev.attune.api.access.KeyGrantRequest;
+import dev.attune.api.access.TokenInfo;
+import dev.attune.api.access.TokenList;
+import dev.attune.api.access.TokenRequest;
 import dev.attune.centre.auth.AccessKeys;
 import dev.attune.centre.auth.Scope;
 import dev.attune.centre.auth.TokenRecord;
 import dev.attune.centre.auth.TokenService;
-import dev.attune.http.Json;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -22,7 +37,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Names;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,28 +58,34 @@ public final class TokenRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.post("/api/v1/tokens", Permission.ADMIN, "tokenCreate", this::create)
-                .summary(
-                        "Creates a token: {\"name\": \"ci\", \"role\": \"publisher\"}; with \"validSeconds\" it expires;"
-                                + " with the role scoped: \"grants\": [{\"environment\": \"prod\", \"application\":"
-                                + " \"orders*\", \"file\": \"*\", \"verbs\": [\"read\"]}], \"keys\": [{\"prefix\": \"orders/\", \"write\": true}],"
-                                + " \"groups\": []; with \"apolloKey\": \"orders\""
-                                + " Apollo's clients of that application sign with it"));
+                .accepts(TokenRequest.class)
+                .returns(201, CreatedToken.class)
+                .summary("Creates a token."));
         table.add(Route.get("/api/v1/tokens", Permission.ADMIN, "tokenList", this::list)
+                .returns(200, TokenList.class)
                 .summary("Every token, without its text"));
         table.add(Route.delete("/api/v1/tokens/{id}", Permission.ADMIN, "tokenRevoke", this::revoke)
+                .returns(204)
                 .summary("Revokes a token and closes its streams"));
         table.add(Route.get("/api/v1/groups", Permission.ADMIN, "groupList", this::groups)
+                .returns(200, GroupList.class)
                 .summary("Every group with its grants"));
         table.add(Route.put("/api/v1/groups/{group}", Permission.ADMIN, "groupPut", this::putGroup)
-                .summary("Sets what the tokens of a group may do: {\"grants\": […], \"keys\": […]}"));
+                .accepts(GroupRequest.class)
+                .returns(204)
+                .headers(ApiHeader.REVISION)
+                .summary("Replaces the grants of a group."));
         table.add(Route.delete("/api/v1/groups/{group}", Permission.ADMIN, "groupRemove", this::removeGroup)
+                .returns(204)
+                .headers(ApiHeader.REVISION)
                 .summary("Removes a group"));
         table.add(Route.get("/api/v1/whoami", Permission.KNOWN, "whoami", this::whoami)
+                .returns(200, CallerInfo.class)
                 .summary("Who this token belongs to, until when it is accepted, and what it may do to files"));
     }
 
     private CompletableFuture<Reply> create(Request request) {
-        NewToken wanted = request.json(NewToken.class);
+        TokenRequest wanted = request.json(TokenRequest.class);
         String name = wanted.name();
         String role = wanted.role();
         if (name == null || role == null)
@@ -75,23 +96,17 @@ public final class TokenRoutes implements Routes {
         Supplier<CompletableFuture<TokenService.Created>> create =
                 () -> tokens.create(request.principal(), name, Role.parse(role), validFor, scope);
         String signing = wanted.apolloKey();
-        return (signing == null ? create.get() : keys.keep(request.principal(), signing, create)).thenApply(created -> {
-            ObjectNode json = json(created.record());
-            return Reply.json(201, json.put("token", created.token()));
-        });
+        return (signing == null ? create.get() : keys.keep(request.principal(), signing, create))
+                .thenApply(created -> Reply.json(201, new CreatedToken(toInfo(created.record()), created.token())));
     }
 
     private static Scope scope(
-            @Nullable List<GrantBody> grants, @Nullable List<KeyGrantBody> keys, @Nullable List<String> groups) {
+            @Nullable List<GrantRequest> grants, @Nullable List<KeyGrantRequest> keys, @Nullable List<String> groups) {
         try {
             return new Scope(
-                    grants == null
-                            ? List.of()
-                            : grants.stream().map(GrantBody::grant).toList(),
+                    orEmpty(grants).stream().map(TokenRoutes::toGrant).toList(),
                     groups,
-                    keys == null
-                            ? List.of()
-                            : keys.stream().map(KeyGrantBody::grant).toList());
+                    orEmpty(keys).stream().map(TokenRoutes::toKeyGrant).toList());
         } catch (IllegalArgumentException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()), e);
         }
@@ -99,15 +114,15 @@ public final class TokenRoutes implements Routes {
 
     private CompletableFuture<Reply> groups(Request request) {
         return tokens.groups().list(request.principal()).thenApply(all -> {
-            ObjectNode json = Json.object();
-            ArrayNode groups = json.putArray("groups");
-            all.forEach((name, scope) -> grants(groups.addObject().put("name", name), scope.grants(), scope.keys()));
-            return Reply.json(200, json);
+            List<GroupList.Entry> groups = new ArrayList<>();
+            all.forEach((name, scope) ->
+                    groups.add(new GroupList.Entry(name, toKeyGrantInfos(scope.keys()), toGrantInfos(scope.grants()))));
+            return Reply.json(200, new GroupList(groups));
         });
     }
 
     private CompletableFuture<Reply> putGroup(Request request) {
-        GroupBody body = request.json(GroupBody.class);
+        GroupRequest body = request.json(GroupRequest.class);
         Scope scope = scope(body.grants(), body.keys(), List.of());
         return tokens.groups()
                 .put(request.principal(), group(request), scope.grants(), scope.keys())
@@ -131,28 +146,10 @@ public final class TokenRoutes implements Routes {
         }
     }
 
-    private static ObjectNode grants(ObjectNode json, List<Grant> all, List<KeyGrant> keys) {
-        for (KeyGrant each : keys)
-            json.withArray("keys").addObject().put("prefix", each.prefix()).put("write", each.write());
-        ArrayNode grants = json.putArray("grants");
-        for (Grant each : all) {
-            ArrayNode verbs = grants.addObject()
-                    .put("environment", each.environment())
-                    .put("application", each.application())
-                    .put("file", each.file())
-                    .putArray("verbs");
-            each.verbs().forEach(verb -> verbs.add(verb.word()));
-        }
-        return json;
-    }
-
     private CompletableFuture<Reply> list(Request request) {
-        return tokens.list(request.principal()).thenApply(all -> {
-            ObjectNode json = Json.object();
-            ArrayNode array = json.putArray("tokens");
-            all.forEach(each -> array.add(json(each)));
-            return Reply.json(200, json);
-        });
+        return tokens.list(request.principal())
+                .thenApply(all -> Reply.json(
+                        200, new TokenList(all.stream().map(TokenRoutes::toInfo).toList())));
     }
 
     private CompletableFuture<Reply> revoke(Request request) {
@@ -161,66 +158,60 @@ public final class TokenRoutes implements Routes {
 
     private CompletableFuture<Reply> whoami(Request request) {
         Principal caller = request.principal();
-        ObjectNode json = Json.object().put("name", caller.name()).put("tokenId", caller.tokenId());
-        caller.role().ifPresent(role -> json.put("role", role.word()));
-        if (caller.expiresMillis() > 0)
-            json.put("expires", Instant.ofEpochMilli(caller.expiresMillis()).toString());
-        return Reply.json(200, grants(json, caller.grants(), caller.keyGrants()))
-                .now();
+        var info = new CallerInfo(
+                caller.name(),
+                caller.tokenId(),
+                caller.role().map(Role::word).orElse(null),
+                timeOrNull(caller.expiresMillis()),
+                toKeyGrantInfos(caller.keyGrants()),
+                toGrantInfos(caller.grants()));
+        return Reply.json(200, info).now();
     }
 
-    private static ObjectNode json(TokenRecord token) {
-        ObjectNode json = Json.object()
-                .put("id", token.id())
-                .put("name", token.name())
-                .put("role", token.role().word())
-                .put("created", Instant.ofEpochMilli(token.createdMillis()).toString());
-        if (token.expiresMillis() > 0)
-            json.put("expires", Instant.ofEpochMilli(token.expiresMillis()).toString());
-        if (!token.scope().equals(Scope.NONE)) {
-            grants(json, token.scope().grants(), token.scope().keys());
-            ArrayNode groups = json.putArray("groups");
-            token.scope().groups().forEach(groups::add);
-        }
-        return json;
+    private static TokenInfo toInfo(TokenRecord token) {
+        Scope scope = token.scope();
+        boolean scoped = !scope.equals(Scope.NONE);
+        return new TokenInfo(
+                token.id(),
+                token.name(),
+                token.role().word(),
+                time(token.createdMillis()),
+                timeOrNull(token.expiresMillis()),
+                toKeyGrantInfos(scope.keys()),
+                scoped ? toGrantInfos(scope.grants()) : null,
+                scoped ? scope.groups() : null);
     }
 
-    /** The body of a creation. */
-    record NewToken(
-            @Nullable String name,
-            @Nullable String role,
-            @Nullable Long validSeconds,
-            @Nullable List<GrantBody> grants,
-            @Nullable List<KeyGrantBody> keys,
-            @Nullable List<String> groups,
-            @Nullable String apolloKey) {}
-
-    /** The body that sets a group. */
-    record GroupBody(@Nullable List<GrantBody> grants, @Nullable List<KeyGrantBody> keys) {}
-
-    /** One grant on raw keys. The prefix is required, so that an omission does not grant all keys. */
-    record KeyGrantBody(@Nullable String prefix, @Nullable Boolean write) {
-        KeyGrant grant() {
-            if (prefix == null)
-                throw new IllegalArgumentException("prefix: missing (expected: a text; empty for all keys)");
-            return new KeyGrant(prefix, Boolean.TRUE.equals(write));
-        }
+    private static List<GrantInfo> toGrantInfos(List<Grant> grants) {
+        return grants.stream()
+                .map(each -> new GrantInfo(
+                        each.environment(),
+                        each.application(),
+                        each.file(),
+                        each.verbs().stream().map(Verb::word).toList()))
+                .toList();
     }
 
-    /** One grant of a body; what is left out means all. */
-    record GrantBody(
-            @Nullable String environment,
-            @Nullable String application,
-            @Nullable String file,
-            @Nullable List<String> verbs) {
-        Grant grant() {
-            EnumSet<Verb> all = EnumSet.noneOf(Verb.class);
-            if (verbs != null) verbs.forEach(each -> all.add(Verb.parse(each)));
-            return new Grant(orAll(environment), orAll(application), orAll(file), all);
-        }
+    private static @Nullable List<KeyGrantInfo> toKeyGrantInfos(List<KeyGrant> grants) {
+        return emptyToNull(grants.stream()
+                .map(each -> new KeyGrantInfo(each.prefix(), each.write()))
+                .toList());
+    }
 
-        private static String orAll(@Nullable String pattern) {
-            return pattern == null ? "*" : pattern;
-        }
+    private static Grant toGrant(GrantRequest body) {
+        EnumSet<Verb> verbs = EnumSet.noneOf(Verb.class);
+        orEmpty(body.verbs()).forEach(each -> verbs.add(Verb.parse(each)));
+        return new Grant(
+                requireNonNullElse(body.environment(), "*"),
+                requireNonNullElse(body.application(), "*"),
+                requireNonNullElse(body.file(), "*"),
+                verbs);
+    }
+
+    /** Requires the prefix, so that an omission does not grant all keys. */
+    private static KeyGrant toKeyGrant(KeyGrantRequest body) {
+        if (body.prefix() == null)
+            throw new IllegalArgumentException("prefix: missing (expected: a text; empty for all keys)");
+        return new KeyGrant(body.prefix(), Boolean.TRUE.equals(body.write()));
     }
 }

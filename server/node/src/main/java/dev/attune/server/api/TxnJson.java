@@ -13,12 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A transaction as JSON: {@code {"compare": [{"key", "target", "relation", "expected"}], "then": [op], "else": [op]}}
- * with an operation {@code {"put": {"key", "value", "leaseId"}}}, {@code {"delete": {"key" | "prefix"}}},
- * {@code {"get": {"key" | "prefix", "limit", "revision"}}} or {@code {"txn": {…}}}. Every key and value may be given as
- * Base64 by appending {@code Base64} to its name. Unknown properties are refused.
- */
+/** Parses a {@link dev.attune.api.kv.TxnRequest}. It reads the JSON tree, to refuse nulls and coercions and to name the field in each error. */
 final class TxnJson {
     private static final int DEPTH_MAX = 4;
 

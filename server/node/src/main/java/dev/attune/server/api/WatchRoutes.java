@@ -1,10 +1,12 @@
 package dev.attune.server.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
+import dev.attune.api.events.CancelledEvent;
+import dev.attune.api.events.ProgressEvent;
+import dev.attune.api.kv.KvChangeEvent;
 import dev.attune.centre.keys.KeyService;
 import dev.attune.centre.keyspace.Keyspace;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -31,6 +33,10 @@ public final class WatchRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/watch", Permission.READ_KEYS, "kvWatch", this::watch)
+                .streams(KvChangeEvent.class)
+                .streams(ProgressEvent.class)
+                .streams(CancelledEvent.class)
+                .headers(ApiHeader.LAST_EVENT_ID)
                 .summary("Changes of keys as they happen; go on with 'Last-Event-ID' after a disconnect")
                 .query("key", "exactly this key")
                 .query("prefix", "every key that begins so; empty for all")
@@ -61,20 +67,19 @@ public final class WatchRoutes implements Routes {
     private static boolean offer(SseStream stream, WatchMessage message, boolean base64) {
         if (message instanceof WatchEvents events) {
             if (!stream.hasRoom(events.bytes())) return false;
-            ObjectNode json = Json.object().put("revision", events.revision());
-            ArrayNode array = json.putArray("events");
-            events.events().forEach(each -> array.add(KvJson.event(each, base64)));
+            var json = new KvChangeEvent(
+                    events.revision(),
+                    events.events().stream()
+                            .map(each -> KvJson.toEvent(each, base64))
+                            .toList());
             return stream.offer(Long.toString(events.revision()), "change", Json.write(json));
         }
         if (message instanceof WatchMessage.Progress progress) {
-            ObjectNode json = Json.object().put("revision", progress.revision());
+            var json = new ProgressEvent(progress.revision());
             return stream.offer(Long.toString(progress.revision()), "progress", Json.write(json));
         }
         WatchMessage.Cancelled cancelled = (WatchMessage.Cancelled) message;
-        ObjectNode json = Json.object()
-                .put("code", cancelled.code().name())
-                .put("detail", cancelled.message())
-                .put("compactedRevision", cancelled.compactedRevision());
+        var json = new CancelledEvent(cancelled.code().name(), cancelled.message(), cancelled.compactedRevision());
         if (!stream.offer("", "cancelled", Json.write(json))) return false;
         stream.close();
         return true;

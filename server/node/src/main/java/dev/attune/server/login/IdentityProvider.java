@@ -30,6 +30,7 @@ import com.nimbusds.openid.connect.sdk.UserInfoResponse;
 import com.nimbusds.openid.connect.sdk.claims.UserInfo;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.attune.api.access.LoginStart;
 import dev.attune.centre.auth.LoginService;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -88,10 +89,7 @@ public final class IdentityProvider {
         return options.issuer().getHost();
     }
 
-    /** A login that has begun: where the person goes, and what the caller keeps until the person is back. */
-    record Begun(String url, String state, String verifier) {}
-
-    CompletableFuture<Begun> begin(URI back) {
+    CompletableFuture<LoginStart> begin(URI back) {
         return ask(provider -> {
             CodeVerifier verifier = new CodeVerifier();
             State state = new State();
@@ -104,7 +102,7 @@ public final class IdentityProvider {
                     .codeChallenge(verifier, CodeChallengeMethod.S256)
                     .build()
                     .toURI();
-            return new Begun(url.toString(), state.getValue(), verifier.getValue());
+            return new LoginStart(url.toString(), state.getValue(), verifier.getValue());
         });
     }
 

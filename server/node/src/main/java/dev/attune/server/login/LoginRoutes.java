@@ -1,8 +1,13 @@
 package dev.attune.server.login;
 
+import static dev.attune.api.ApiValues.time;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
+import dev.attune.api.access.LoginProvider;
+import dev.attune.api.access.LoginRequest;
+import dev.attune.api.access.LoginResponse;
+import dev.attune.api.access.LoginStart;
 import dev.attune.centre.auth.LoginService;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
@@ -14,7 +19,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -35,22 +39,28 @@ public final class LoginRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.get(PATH, Permission.PUBLIC, "loginProvider", this::show)
+                .returns(200, LoginProvider.class)
                 .summary("The identity provider at which people log in; nothing when there is none"));
         table.add(Route.get(PATH + "/begin", Permission.PUBLIC, "loginBegin", this::begin)
                 .query("redirectUri", "where the provider sends the person afterwards")
+                .returns(200, LoginStart.class)
                 .summary("Where to send a person, and the state and verifier to keep meanwhile"));
         table.add(Route.post(PATH, Permission.PUBLIC, "logIn", this::logIn)
                 .body(BODY_BYTES_MAX)
-                .summary("Gives a token of 12 hours for the provider's code: {\"redirectUri\": …, \"code\": …,"
-                        + " \"verifier\": …}"));
+                .accepts(LoginRequest.class)
+                .returns(201, LoginResponse.class)
+                .summary("Exchanges the provider's code for a token that is valid for 12 hours."));
         table.add(Route.delete(PATH, Permission.KNOWN, "logOut", this::logOut)
+                .returns(204)
                 .summary("Ends the login whose token is sent"));
     }
 
     private CompletableFuture<Reply> show(Request request) {
-        ObjectNode json = Json.object();
-        provider.get().ifPresent(known -> json.put("provider", known.name()));
-        return Reply.json(200, json).now();
+        return Reply.json(
+                        200,
+                        new LoginProvider(
+                                provider.get().map(IdentityProvider::name).orElse(null)))
+                .now();
     }
 
     private CompletableFuture<Reply> begin(Request request) {
@@ -60,6 +70,7 @@ public final class LoginRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> logIn(Request request) {
+        // Reads the tree, because this route accepts any JSON value in any field.
         JsonNode body = Json.tree(request.body());
         return provider()
                 .finish(
@@ -69,14 +80,11 @@ public final class LoginRoutes implements Routes {
                 .thenCompose(logins::logIn)
                 .thenApply(made -> Reply.json(
                         201,
-                        Json.object()
-                                .put("name", made.record().name())
-                                .put("role", made.record().role().word())
-                                .put(
-                                        "expires",
-                                        Instant.ofEpochMilli(made.record().expiresMillis())
-                                                .toString())
-                                .put("token", made.token())));
+                        new LoginResponse(
+                                made.record().name(),
+                                made.record().role().word(),
+                                time(made.record().expiresMillis()),
+                                made.token())));
     }
 
     private CompletableFuture<Reply> logOut(Request request) {

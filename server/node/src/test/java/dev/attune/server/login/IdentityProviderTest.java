@@ -17,6 +17,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.access.Role;
+import dev.attune.api.access.LoginStart;
 import dev.attune.centre.auth.LoginService.Person;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -84,7 +85,7 @@ final class IdentityProviderTest {
                 "groups",
                 Map.of("sre", Role.ADMIN),
                 Map.of("Team Orders", "orders")));
-        IdentityProvider.Begun begun = provider.begin(BACK).join();
+        LoginStart begun = provider.begin(BACK).join();
         long now = Instant.now().getEpochSecond();
         Map<String, Object> claims =
                 new HashMap<>(Map.of("iss", issuer, "sub", "7", "aud", "attune", "iat", now, "exp", now + 7200));

@@ -2,11 +2,15 @@ package dev.attune.centre.bulk;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.files.PurgeResponse;
+import dev.attune.api.files.RetentionResponse;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.transfer.ImportCheckResponse;
+import dev.attune.api.transfer.SearchResponse;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.search.FileSearch;
 import dev.attune.centre.transfer.EnvironmentExporter;
-import dev.attune.centre.transfer.ImportChecker;
-import dev.attune.http.Json;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -31,30 +35,37 @@ public final class BulkFileRoutes implements Routes {
                 .query("app", "only this application")
                 .query("tag", "only files with this tag")
                 .query("owner", "only files of this owner")
+                .returns(200, SearchResponse.class)
                 .summary("Finds keys and values in the current files that the caller may see; at most 200 hits."));
         table.add(Route.get("/api/v1/envs/{env}/export", Permission.READ, "exportEnvironment", this::export)
                 .needs(Verb.READ)
                 .query("app", "only this application")
                 .query("settings", "true: also attune.json, with the settings of the files and of the environment")
+                .returns(200, "application/zip")
+                .headers(ApiHeader.FILES)
                 .summary("The current files as a zip: application/cluster/file; secret values stay sealed."));
         table.add(Route.post("/api/v1/envs/{env}/import/check", Permission.PUBLISH, "checkImport", this::checkImport)
                 .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT)
-                .summary("Says what releasing texts would do and changes nothing: {\"from\": \"prod\", \"files\":"
-                        + " [{\"application\": \"a\", \"file\": \"f.yaml\", \"base64\": \"…\"}]}"));
+                .accepts(ImportCheckRequest.class)
+                .returns(200, ImportCheckResponse.class)
+                .summary("Reports what releasing the files would do, and changes nothing."));
         table.add(Route.delete(FileRequests.FILE + "/releases/{release}", Permission.ADMIN, "purgeRelease", this::purge)
                 .needs(Verb.ADMIN)
                 .query("cluster", "cluster of the file; default when absent")
                 .query("message", "the reason, shown in the audit log")
+                .returns(200, PurgeResponse.class)
+                .headers(ApiHeader.REVISION)
                 .summary("Deletes one release for good. A release that instances get is refused."));
         table.add(Route.post("/api/v1/envs/{env}/retention", Permission.ADMIN, "runRetention", this::retain)
                 .needs(Verb.ADMIN)
+                .returns(200, RetentionResponse.class)
                 .summary("Removes old releases now, as the environment's settings say; active ones stay."));
     }
 
     private CompletableFuture<Reply> retain(Request request) {
         return service.retain(request.principal(), FileRequests.name("environment", request.path("env")))
-                .thenApply(removed -> Reply.json(200, Json.object().put("removed", removed)));
+                .thenApply(removed -> Reply.json(200, new RetentionResponse(removed)));
     }
 
     private CompletableFuture<Reply> purge(Request request) {
@@ -69,9 +80,6 @@ public final class BulkFileRoutes implements Routes {
                         revision -> Reply.json(200, new PurgeResponse(revision)).revision(revision));
     }
 
-    /** The revision at which a release was deleted. */
-    record PurgeResponse(long revision) {}
-
     private CompletableFuture<Reply> search(Request request) {
         FileSearch.Wish wish = new FileSearch.Wish(
                 request.query("q").orElse(""),
@@ -84,7 +92,7 @@ public final class BulkFileRoutes implements Routes {
 
     private CompletableFuture<Reply> checkImport(Request request) {
         String environment = FileRequests.name("environment", request.path("env"));
-        return service.checkImport(request.principal(), environment, request.json(ImportChecker.Body.class))
+        return service.checkImport(request.principal(), environment, request.json(ImportCheckRequest.class))
                 .thenApply(said -> Reply.json(200, said));
     }
 

@@ -1,9 +1,11 @@
 package dev.attune.centre.bulk;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.transfer.ImportCheckResponse;
+import dev.attune.api.transfer.SearchResponse;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.retention.ReleaseRetention;
@@ -34,7 +36,7 @@ public final class BulkFileService {
     }
 
     /** Finds keys and values in the current files that the caller may see. */
-    public CompletableFuture<ObjectNode> search(Principal caller, FileSearch.Wish wish) {
+    public CompletableFuture<SearchResponse> search(Principal caller, FileSearch.Wish wish) {
         caller.require(Permission.KNOWN);
         return search.run(caller, wish);
     }
@@ -46,7 +48,8 @@ public final class BulkFileService {
     }
 
     /** Says what releasing texts would do, and changes nothing. */
-    public CompletableFuture<ObjectNode> checkImport(Principal caller, String environment, ImportChecker.Body body) {
+    public CompletableFuture<ImportCheckResponse> checkImport(
+            Principal caller, String environment, ImportCheckRequest body) {
         caller.require(List.of(Verb.EDIT), environment, "", "");
         return imports.of(caller, environment, body);
     }

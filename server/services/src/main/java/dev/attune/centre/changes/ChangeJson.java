@@ -1,41 +1,86 @@
 package dev.attune.centre.changes;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.emptyToNull;
+import static dev.attune.api.ApiValues.orEmpty;
+import static dev.attune.api.ApiValues.time;
+import static dev.attune.api.ApiValues.timeOrNull;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.changes.ChangeRequest;
+import dev.attune.centre.files.FileRequests;
 import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeDigest;
 import dev.attune.config.change.ChangeEdit;
-import dev.attune.http.Json;
-import java.time.Instant;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
+import dev.attune.model.text.TextFile;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Changes as the API shows them. */
 public final class ChangeJson {
     private ChangeJson() {}
 
     /** A change without its texts. */
-    public static ObjectNode of(Change change) {
-        ObjectNode json = Json.object()
-                .put("id", change.id())
-                .put("state", change.state().name())
-                .put("author", change.author())
-                .put("message", change.message())
-                .put("created", Instant.ofEpochMilli(change.createdMillis()).toString());
-        ArrayNode approvers = json.putArray("approvers");
-        change.approvers().forEach(approvers::add);
-        if (change.dueMillis() > 0)
-            json.put("due", Instant.ofEpochMilli(change.dueMillis()).toString());
-        if (!change.note().isEmpty()) json.put("note", change.note());
-        ArrayNode edits = json.putArray("edits");
+    public static ChangeInfo of(Change change) {
+        return toInfo(change, List.of(), null);
+    }
+
+    /** Returns a change with the content of each edit, and its digest. */
+    static ChangeInfo withContents(Change change, List<Bytes> contents) {
+        return toInfo(change, contents, ChangeDigest.of(change, contents));
+    }
+
+    private static ChangeInfo toInfo(Change change, List<Bytes> contents, @Nullable String digest) {
+        List<ChangeInfo.Edit> edits = new ArrayList<>();
         for (int i = 0; i < change.edits().size(); i++) {
             ChangeEdit edit = change.edits().get(i);
-            ObjectNode each = edits.addObject()
-                    .put("application", edit.application())
-                    .put("cluster", edit.cluster())
-                    .put("file", edit.file())
-                    .put("delete", edit.delete())
-                    .put("base", edit.base());
-            if (i < change.results().size())
-                each.put("release", change.results().get(i).after());
+            edits.add(new ChangeInfo.Edit(
+                    edit.application(),
+                    edit.cluster(),
+                    edit.file(),
+                    edit.delete(),
+                    edit.base(),
+                    i < change.results().size() ? change.results().get(i).after() : null,
+                    i < contents.size() && !edit.delete() ? TextFile.shown(contents.get(i)) : null));
         }
-        return json;
+        return new ChangeInfo(
+                change.id(),
+                change.state().name(),
+                change.author(),
+                change.message(),
+                time(change.createdMillis()),
+                change.approvers(),
+                timeOrNull(change.dueMillis()),
+                emptyToNull(change.note()),
+                edits,
+                digest);
+    }
+
+    /** Returns the edits of a request. Fails with {@code INVALID_ARGUMENT}. */
+    static List<ChangeService.Text> readEdits(ChangeRequest request) {
+        return FileRequests.checked(() ->
+                orEmpty(request.edits()).stream().map(ChangeJson::readEdit).toList());
+    }
+
+    private static ChangeService.Text readEdit(ChangeRequest.Edit body) {
+        Bytes content = readContent(body);
+        ChangeEdit edit = new ChangeEdit(
+                body.application() == null ? Names.require("application", "") : body.application(),
+                requireNonNullElse(body.cluster(), Coordinate.DEFAULT_CLUSTER),
+                body.file() == null ? Names.require("file", "") : body.file(),
+                content == null,
+                requireNonNullElse(body.base(), 0L));
+        return new ChangeService.Text(edit, requireNonNullElse(content, Bytes.EMPTY));
+    }
+
+    private static @Nullable Bytes readContent(ChangeRequest.Edit body) {
+        if (body.base64() == null) return body.text() == null ? null : Bytes.utf8(body.text());
+        if (body.text() != null) throw new IllegalArgumentException("text, base64: both (expected: one of them)");
+        return Bytes.wrap(Base64.getDecoder().decode(body.base64()));
     }
 }

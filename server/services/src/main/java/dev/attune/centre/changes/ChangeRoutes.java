@@ -1,35 +1,31 @@
 package dev.attune.centre.changes;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.emptyToNull;
+import static dev.attune.api.ApiValues.orEmpty;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.changes.ChangeList;
+import dev.attune.api.changes.ChangeRequest;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.centre.files.FileRequests;
-import dev.attune.centre.rollouts.RolloutBody;
 import dev.attune.centre.rollouts.RolloutJson;
+import dev.attune.centre.rollouts.RolloutRequestReader;
 import dev.attune.config.change.Change;
-import dev.attune.config.change.ChangeDigest;
-import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeState;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
-import dev.attune.model.Bytes;
-import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.Names;
 import dev.attune.model.config.Release;
-import dev.attune.model.text.TextFile;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Changes over HTTP. */
 public final class ChangeRoutes implements Routes {
@@ -50,25 +46,28 @@ public final class ChangeRoutes implements Routes {
     }
 
     private void drafts(RouteTable table) {
-        table.add(
-                Route.post(CHANGES, Permission.PUBLISH, "createChange", this::create)
-                        .body(Route.BODY_BYTES_CAP)
-                        .needs(Verb.EDIT)
-                        .summary(
-                                "Writes a draft over several files: {\"message\": \"\", \"edits\": [{\"application\": \"a\","
-                                        + " \"file\": \"f.yaml\", \"base\": 3, \"text\": \"…\"}]}; base64 in place of text takes any bytes"));
+        table.add(Route.post(CHANGES, Permission.PUBLISH, "createChange", this::create)
+                .body(Route.BODY_BYTES_CAP)
+                .needs(Verb.EDIT)
+                .accepts(ChangeRequest.class)
+                .returns(201, ChangeInfo.class)
+                .summary("Creates a draft that edits one or more files."));
         table.add(Route.get(CHANGES, Permission.READ, "listChanges", this::list)
                 .needs(Verb.READ)
                 .query("state", "only those in one of these states, as in REVIEW,APPROVED")
                 .query("before", "only those made before this one; from the page before")
                 .query("limit", "most changes of the page; all when absent")
+                .returns(200, ChangeList.class)
                 .summary("The changes of an environment, newest first."));
         table.add(Route.get(CHANGE, Permission.READ, "getChange", this::get)
                 .needs(Verb.READ)
+                .returns(200, ChangeInfo.class)
                 .summary("A change with its texts."));
         table.add(Route.put(CHANGE, Permission.PUBLISH, "editChange", this::edit)
                 .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT)
+                .accepts(ChangeRequest.class)
+                .returns(200, ChangeInfo.class)
                 .summary("Replaces the edits of a draft."));
     }
 
@@ -79,6 +78,7 @@ public final class ChangeRoutes implements Routes {
                         "submitChange",
                         request -> told(changes.submit(request.principal(), environment(request), id(request))))
                 .needs(Verb.EDIT)
+                .returns(200, ChangeInfo.class)
                 .summary("Asks for approval."));
         table.add(Route.post(
                         CHANGE + "/approve",
@@ -91,6 +91,7 @@ public final class ChangeRoutes implements Routes {
                                 request.query("digest").orElse(""))))
                 .query("digest", "digest of the change as you reviewed it; an edited change is refused")
                 .needs(Verb.APPROVE)
+                .returns(200, ChangeInfo.class)
                 .summary("Approves; the author's own approval does not count where others are asked for."));
         table.add(Route.post(
                         CHANGE + "/reject",
@@ -100,6 +101,7 @@ public final class ChangeRoutes implements Routes {
                                 request.principal(), environment(request), id(request), FileRequests.message(request))))
                 .query("message", "why, in your words")
                 .needs(Verb.APPROVE)
+                .returns(200, ChangeInfo.class)
                 .summary("Rejects the change."));
         table.add(Route.post(
                         CHANGE + "/reopen",
@@ -107,6 +109,7 @@ public final class ChangeRoutes implements Routes {
                         "reopenChange",
                         request -> told(changes.reopen(request.principal(), environment(request), id(request))))
                 .needs(Verb.EDIT)
+                .returns(200, ChangeInfo.class)
                 .summary("Turns the change into a draft again; its approvals are removed."));
     }
 
@@ -114,6 +117,7 @@ public final class ChangeRoutes implements Routes {
         table.add(Route.post(CHANGE + "/schedule", Permission.PUBLISH, "scheduleChange", this::schedule)
                 .query("at", "when, as in 2026-12-24T18:00:00Z; when absent, the schedule is cancelled")
                 .needs(Verb.RELEASE)
+                .returns(200, ChangeInfo.class)
                 .summary("Releases it later, as it is now."));
         table.add(Route.post(
                         CHANGE + "/release",
@@ -121,9 +125,12 @@ public final class ChangeRoutes implements Routes {
                         "releaseChange",
                         request -> told(changes.release(request.principal(), environment(request), id(request))))
                 .needs(Verb.RELEASE)
+                .returns(200, ChangeInfo.class)
                 .summary("Releases every edit in one transaction."));
         table.add(Route.post(CHANGE + "/rollout", Permission.PUBLISH, "rollOutChange", this::rollOut)
                 .needs(Verb.RELEASE)
+                .accepts(StartRolloutRequest.class)
+                .returns(201, RolloutInfo.class)
                 .summary("Releases every edit by one rollout; the body is that of a rollout without files."
                         + " The change is RELEASING until the rollout ends, then RELEASED or APPROVED again."));
         table.add(Route.post(
@@ -134,19 +141,19 @@ public final class ChangeRoutes implements Routes {
                                 request.principal(), environment(request), id(request), FileRequests.message(request))))
                 .query("message", "why, in your words")
                 .needs(Verb.ROLLBACK)
+                .returns(200, ChangeInfo.class)
                 .summary("Undoes it as a whole, in one transaction, as a new change."));
     }
 
     private CompletableFuture<Reply> create(Request request) {
-        Body body = request.json(Body.class);
-        return changes.create(
-                        request.principal(), environment(request), message(body), FileRequests.checked(body::texts))
+        ChangeRequest body = request.json(ChangeRequest.class);
+        return changes.create(request.principal(), environment(request), message(body), ChangeJson.readEdits(body))
                 .thenApply(change -> Reply.json(201, ChangeJson.of(change)));
     }
 
     private CompletableFuture<Reply> edit(Request request) {
-        Body body = request.json(Body.class);
-        List<ChangeService.Text> texts = FileRequests.checked(body::texts);
+        ChangeRequest body = request.json(ChangeRequest.class);
+        List<ChangeService.Text> texts = ChangeJson.readEdits(body);
         return told(changes.edit(request.principal(), environment(request), id(request), message(body), texts));
     }
 
@@ -156,12 +163,11 @@ public final class ChangeRoutes implements Routes {
                 request.query("state").map(ChangeRoutes::states).orElse(Set.of()),
                 request.query("before").orElse(""),
                 limit);
-        return changes.list(request.principal(), environment(request), wish).thenApply(page -> {
-            ObjectNode json = Json.object();
-            ArrayNode array = json.putArray("changes");
-            for (Change each : page.changes()) array.add(ChangeJson.of(each));
-            return Reply.json(200, json.put("before", page.before().isEmpty() ? null : page.before()));
-        });
+        return changes.list(request.principal(), environment(request), wish)
+                .thenApply(page -> Reply.json(
+                        200,
+                        new ChangeList(
+                                page.changes().stream().map(ChangeJson::of).toList(), emptyToNull(page.before()))));
     }
 
     private static Set<ChangeState> states(String words) {
@@ -177,26 +183,23 @@ public final class ChangeRoutes implements Routes {
 
     private CompletableFuture<Reply> get(Request request) {
         String environment = environment(request);
-        return changes.get(request.principal(), environment, id(request)).thenCompose(change -> changes.texts(
-                        request.principal(), environment, change.id())
-                .thenApply(texts -> {
-                    ObjectNode json = ChangeJson.of(change).put("digest", ChangeDigest.of(change, texts));
-                    for (int i = 0; i < texts.size(); i++)
-                        if (!change.edits().get(i).delete())
-                            ((ObjectNode) json.withArray("edits").get(i)).put("text", TextFile.shown(texts.get(i)));
-                    return Reply.json(200, json);
-                }));
+        return changes.get(request.principal(), environment, id(request))
+                .thenCompose(change -> changes.texts(request.principal(), environment, change.id())
+                        .thenApply(texts -> Reply.json(200, ChangeJson.withContents(change, texts))));
     }
 
     private CompletableFuture<Reply> rollOut(Request request) {
-        RolloutBody body = request.json(RolloutBody.class);
+        StartRolloutRequest body = request.json(StartRolloutRequest.class);
         if (body.files() != null) throw FileRequests.invalid("files: given (expected: none, the change has them)");
         return changes.get(request.principal(), environment(request), id(request))
                 .thenCompose(change -> {
                     String message = body.message() == null ? change.message() : body.message();
                     String told = message + " (change " + change.id() + ")";
                     return changes.rollOut(
-                            request.principal(), environment(request), change.id(), body.toRequest(told));
+                            request.principal(),
+                            environment(request),
+                            change.id(),
+                            new RolloutRequestReader(body).toRequest(told));
                 })
                 .thenApply(record -> Reply.json(201, RolloutJson.record(record)));
     }
@@ -218,44 +221,9 @@ public final class ChangeRoutes implements Routes {
         return FileRequests.name("change", request.path("change"));
     }
 
-    private static String message(Body body) {
-        String message = body.message == null ? "" : body.message;
+    private static String message(ChangeRequest body) {
+        String message = orEmpty(body.message());
         if (message.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
         return message;
-    }
-
-    /** The body that writes a change. */
-    record Body(@Nullable String message, @Nullable List<EditBody> edits) {
-        List<ChangeService.Text> texts() {
-            List<ChangeService.Text> texts = new ArrayList<>();
-            if (edits != null) for (EditBody each : edits) texts.add(each.toText());
-            return texts;
-        }
-    }
-
-    /** One edit of the body, its text plain or, for bytes that are not UTF-8, in Base64; without one the file is deleted. */
-    record EditBody(
-            @Nullable String application,
-            @Nullable String cluster,
-            @Nullable String file,
-            @Nullable Long base,
-            @Nullable String text,
-            @Nullable String base64) {
-        ChangeService.Text toText() {
-            Bytes bytes = bytes();
-            ChangeEdit edit = new ChangeEdit(
-                    application == null ? Names.require("application", "") : application,
-                    cluster == null ? Coordinate.DEFAULT_CLUSTER : cluster,
-                    file == null ? Names.require("file", "") : file,
-                    bytes == null,
-                    base == null ? 0 : base);
-            return new ChangeService.Text(edit, bytes == null ? Bytes.EMPTY : bytes);
-        }
-
-        private @Nullable Bytes bytes() {
-            if (base64 == null) return text == null ? null : Bytes.utf8(text);
-            if (text != null) throw new IllegalArgumentException("text, base64: both (expected: one of them)");
-            return Bytes.wrap(Base64.getDecoder().decode(base64));
-        }
     }
 }

@@ -1,9 +1,11 @@
 package dev.attune.centre.changes;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import static dev.attune.api.ApiValues.emptyToNull;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.access.RotationResponse;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.files.FileService;
@@ -33,22 +35,12 @@ public final class SecretRoutes implements Routes {
         this.changes = changes;
     }
 
-    /**
-     * The response of a rotation.
-     *
-     * @param changes the IDs of the changes that wait for approval
-     */
-    record RotationResponse(
-            List<RotatedFile> releases, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> changes) {}
-
-    /** A file that was encrypted again, and its new release. */
-    record RotatedFile(String file, long release) {}
-
     @Override
     public void mount(RouteTable table) {
         table.add(Route.post(
                         "/api/v1/envs/{env}/apps/{app}/secrets/rotate", Permission.ADMIN, "rotateSecrets", this::rotate)
                 .needs(Verb.ADMIN)
+                .returns(200, RotationResponse.class)
                 .summary("Encrypts the secrets of every current file again with the first key of this node. Submits"
                         + " changes instead where approvals are required."));
     }
@@ -68,9 +60,10 @@ public final class SecretRoutes implements Routes {
         return files.rotate(caller, environment, application, Edit.because(MESSAGE))
                 .thenApply(made -> new RotationResponse(
                         made.entrySet().stream()
-                                .map(each -> new RotatedFile(each.getKey().toString(), each.getValue()))
+                                .map(each ->
+                                        new RotationResponse.Entry(each.getKey().toString(), each.getValue()))
                                 .toList(),
-                        List.of()));
+                        null));
     }
 
     private CompletableFuture<RotationResponse> submit(Principal caller, String environment, String application) {
@@ -81,7 +74,7 @@ public final class SecretRoutes implements Routes {
                 all = all.thenCompose(done -> changes.create(caller, environment, MESSAGE, texts))
                         .thenCompose(draft -> changes.submit(caller, environment, draft.id()))
                         .thenAccept(submitted -> ids.add(submitted.id()));
-            return all.thenApply(done -> new RotationResponse(List.of(), ids));
+            return all.thenApply(done -> new RotationResponse(List.of(), emptyToNull(ids)));
         });
     }
 

@@ -1,8 +1,12 @@
 package dev.attune.centre.events;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
+import dev.attune.api.events.CancelledEvent;
+import dev.attune.api.events.Notice;
+import dev.attune.api.events.NoticeEvent;
+import dev.attune.api.events.ProgressEvent;
 import dev.attune.centre.keyspace.Keyspace;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -11,6 +15,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.http.SseStream;
 import dev.attune.store.WatchMessage;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,6 +30,10 @@ public final class EventRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/events", Permission.KNOWN, "events", this::follow)
+                .streams(NoticeEvent.class)
+                .streams(ProgressEvent.class)
+                .streams(CancelledEvent.class)
+                .headers(ApiHeader.LAST_EVENT_ID)
                 .summary(
                         "Short notices of what to read again: files, changes, rollouts, decisions, settings, instances;"
                                 + " go on with 'Last-Event-ID' after a disconnect")
@@ -45,23 +54,19 @@ public final class EventRoutes implements Routes {
 
     private record Teller(SseStream stream) implements Notices.Listener {
         @Override
-        public boolean changed(long revision, Set<ObjectNode> notices) {
-            ObjectNode json = Json.object().put("revision", revision);
-            json.putArray("notices").addAll(notices);
+        public boolean changed(long revision, Set<Notice> notices) {
+            var json = new NoticeEvent(revision, List.copyOf(notices));
             return stream.offer(Long.toString(revision), "change", Json.write(json));
         }
 
         @Override
         public boolean complete(long revision) {
-            return stream.offer(
-                    Long.toString(revision),
-                    "progress",
-                    Json.write(Json.object().put("revision", revision)));
+            return stream.offer(Long.toString(revision), "progress", Json.write(new ProgressEvent(revision)));
         }
 
         @Override
         public boolean cancelled(WatchMessage.Cancelled why) {
-            ObjectNode json = Json.object().put("code", why.code().name()).put("detail", why.message());
+            var json = new CancelledEvent(why.code().name(), why.message(), null);
             if (!stream.offer("", "cancelled", Json.write(json))) return false;
             stream.close();
             return true;

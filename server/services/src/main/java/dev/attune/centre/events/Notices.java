@@ -1,15 +1,14 @@
 package dev.attune.centre.events;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.events.Notice;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.config.change.Change;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
-import dev.attune.http.Json;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
@@ -24,6 +23,7 @@ import dev.attune.store.WatchSpec;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Short notices of what is different since a revision, for whoever shows it: which file, change, rollout, decision,
@@ -45,7 +45,7 @@ public final class Notices {
     /** Who is told, on a server thread; must not block. False means no room: it is told again after the watch resumes. */
     public interface Listener {
         /** The notices of one revision. */
-        boolean changed(long revision, Set<ObjectNode> notices);
+        boolean changed(long revision, Set<Notice> notices);
 
         /** Everything up to this revision was told. */
         boolean complete(long revision);
@@ -59,7 +59,7 @@ public final class Notices {
         caller.require(Permission.KNOWN);
         return keyspace.watch(WatchSpec.of(WATCHED, from), message -> {
             if (message instanceof WatchEvents events) {
-                Set<ObjectNode> notices = new LinkedHashSet<>();
+                Set<Notice> notices = new LinkedHashSet<>();
                 for (Event each : events.events())
                     readable(caller.rights(), each).ifPresent(notices::add);
                 return notices.isEmpty() || listener.changed(events.revision(), notices);
@@ -69,7 +69,7 @@ public final class Notices {
         });
     }
 
-    private static Optional<ObjectNode> readable(FilePermissions rights, Event event) {
+    private static Optional<Notice> readable(FilePermissions rights, Event event) {
         try {
             return notice(rights, event);
         } catch (RuntimeException e) {
@@ -78,7 +78,7 @@ public final class Notices {
         }
     }
 
-    private static Optional<ObjectNode> notice(FilePermissions rights, Event event) {
+    private static Optional<Notice> notice(FilePermissions rights, Event event) {
         KeyValue changed = event.keyValue();
         String[] path = changed.key().toUtf8().split("/", -1);
         // What retention deletes is not news. An instance that has left is.
@@ -88,36 +88,37 @@ public final class Notices {
             case "change" -> change(rights, changed, path[2]);
             case "rollout" -> RolloutKeys.parse(changed.key()).flatMap(address -> rollout(rights, changed, address));
             case "instance" ->
-                of(rights.allows(Verb.READ, path[1], path[2], ""), "instances", path[1])
-                        .map(notice -> notice.put("application", path[2]));
-            case "settings" -> of(path[1].equals("env") && rights.sees(path[2]), "settings", path[2]);
+                of(rights.allows(Verb.READ, path[1], path[2], ""), () -> Notice.ofInstances(path[1], path[2]));
+            case "settings" -> of(path[1].equals("env") && rights.sees(path[2]), () -> Notice.ofSettings(path[2]));
             case "tuned" ->
-                of(path[1].equals("decision") && rights.allows(Verb.READ, path[2], path[3], ""), "decision", path[2])
-                        .map(notice -> notice.put("application", path[3])
-                                .put("policy", path[4])
-                                .put("number", Long.parseLong(path[5])));
+                of(
+                        path[1].equals("decision") && rights.allows(Verb.READ, path[2], path[3], ""),
+                        () -> Notice.ofDecision(path[2], path[3], path[4], Long.parseLong(path[5])));
             default -> Optional.empty();
         };
     }
 
-    private static Optional<ObjectNode> file(FilePermissions rights, KeyValue changed) {
+    private static Optional<Notice> file(FilePermissions rights, KeyValue changed) {
         FileKeys.Address address = FileKeys.parse(changed.key());
         Coordinate file = address.file();
-        return of(address.isPointer() && rights.allows(Verb.READ, file), "file", file.environment())
-                .map(notice -> notice.put("application", file.application())
-                        .put("cluster", file.cluster())
-                        .put("file", file.file())
-                        .put("release", Pointer.decode(changed).stable()));
+        return of(
+                address.isPointer() && rights.allows(Verb.READ, file),
+                () -> Notice.ofFile(
+                        file.environment(),
+                        file.application(),
+                        file.cluster(),
+                        file.file(),
+                        Pointer.decode(changed).stable()));
     }
 
-    private static Optional<ObjectNode> change(FilePermissions rights, KeyValue changed, String id) {
+    private static Optional<Notice> change(FilePermissions rights, KeyValue changed, String id) {
         String environment = Change.environmentOf(changed.key());
         boolean visible = Change.decode(changed.value()).edits().stream()
                 .allMatch(each -> rights.allows(Verb.READ, environment, each.application(), each.file()));
-        return of(visible, "change", environment).map(notice -> notice.put("id", id));
+        return of(visible, () -> Notice.ofChange(environment, id));
     }
 
-    private static Optional<ObjectNode> rollout(FilePermissions rights, KeyValue changed, Address address) {
+    private static Optional<Notice> rollout(FilePermissions rights, KeyValue changed, Address address) {
         boolean visible;
         if (address instanceof Address.OfRecord)
             visible = RolloutRecordCodec.decodeRecord(changed.value()).plan().files().stream()
@@ -125,12 +126,10 @@ public final class Notices {
         else if (address instanceof Address.OfInstance one)
             visible = rights.allows(Verb.READ, one.environment(), one.instance().application(), "");
         else visible = rights.sees(address.environment());
-        return of(visible, "rollout", address.environment()).map(notice -> notice.put("number", address.number()));
+        return of(visible, () -> Notice.ofRollout(address.environment(), address.number()));
     }
 
-    private static Optional<ObjectNode> of(boolean visible, String what, String environment) {
-        return visible
-                ? Optional.of(Json.object().put("what", what).put("environment", environment))
-                : Optional.empty();
+    private static Optional<Notice> of(boolean visible, Supplier<Notice> notice) {
+        return visible ? Optional.of(notice.get()) : Optional.empty();
     }
 }

@@ -1,7 +1,9 @@
 package dev.attune.centre.files;
 
 import dev.attune.access.Principal;
+import dev.attune.api.files.PublishResponse;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.EntityTags;
 import dev.attune.http.Problems;
 import dev.attune.http.Request;
@@ -33,8 +35,19 @@ public final class FileRequests {
         return route.query("cluster", "cluster of the file; default when absent");
     }
 
+    /** Declares what {@link #edit} reads, and the revision of the write. */
     static Route withReason(Route route) {
-        return onFile(route).query("message", "why, in your words");
+        return onFile(route)
+                .query("message", "why, in your words")
+                .headers(ApiHeader.IF_MATCH, ApiHeader.IF_NONE_MATCH, ApiHeader.REVISION);
+    }
+
+    /** Declares a write that returns the release, with status 201 if it is new. */
+    static Route publishing(Route route) {
+        return withReason(route)
+                .returns(200, PublishResponse.class)
+                .returns(201, PublishResponse.class)
+                .headers(ApiHeader.ETAG);
     }
 
     /** With the parameters that say which instance is meant. */

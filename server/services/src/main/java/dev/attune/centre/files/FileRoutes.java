@@ -1,12 +1,20 @@
 package dev.attune.centre.files;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.emptyToNull;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.files.ApplicationList;
+import dev.attune.api.files.DiffResponse;
+import dev.attune.api.files.EnvironmentList;
+import dev.attune.api.files.FileList;
+import dev.attune.api.files.FileNamePage;
+import dev.attune.api.files.FileResponse;
+import dev.attune.api.files.PublishResponse;
+import dev.attune.api.files.ReleaseList;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.Documents;
-import dev.attune.http.Json;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -15,6 +23,7 @@ import dev.attune.http.Routes;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,10 +46,10 @@ public final class FileRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(FileRequests.onFile(Route.put(FILE, Permission.PUBLISH, "putFile", this::put))
-                .query("message", "why, in your words")
+        table.add(FileRequests.publishing(Route.put(FILE, Permission.PUBLISH, "putFile", this::put))
                 .body(FileService.TEXT_BYTES_MAX)
                 .needs(Verb.EDIT, Verb.RELEASE)
+                .accepts("application/octet-stream")
                 .summary("Release the body as the file's text. If-Match: the release you edited."));
         table.add(reading(FileRequests.onFile(Route.get(FILE, Permission.READ, "getFile", this::get)))
                 .query("release", "number of the release; the current one when absent")
@@ -50,19 +59,23 @@ public final class FileRoutes implements Routes {
                 .query("key", "with secrets=reveal: only the value of this key")
                 .query("brief", "true: the JSON says who released it and when, without text and keys")
                 .needs(Verb.READ)
+                .returns(200, FileResponse.class)
+                .returns(200, "text/plain")
+                .headers(ApiHeader.ETAG, ApiHeader.RELEASE, ApiHeader.RELEASE_KIND, ApiHeader.SHA256)
                 .summary("The text, or everything about it with Accept: application/json."));
-        table.add(FileRequests.withReason(Route.put(FILE + "/keys/{key*}", Permission.PUBLISH, "setKey", this::setKey))
+        table.add(FileRequests.publishing(Route.put(FILE + "/keys/{key*}", Permission.PUBLISH, "setKey", this::setKey))
                 .body(FileService.TEXT_BYTES_MAX)
                 .needs(Verb.EDIT, Verb.RELEASE)
+                .accepts("text/plain")
                 .summary("Set one key to the body and release the text; order and comments stay."));
-        table.add(FileRequests.withReason(
+        table.add(FileRequests.publishing(
                         Route.delete(FILE + "/keys/{key*}", Permission.PUBLISH, "removeKey", this::removeKey))
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .summary("Remove one key and release the text."));
-        table.add(FileRequests.onFile(Route.delete(FILE, Permission.PUBLISH, "deleteFile", this::delete))
-                .query("message", "why, in your words")
+        table.add(FileRequests.withReason(Route.delete(FILE, Permission.PUBLISH, "deleteFile", this::delete))
                 .query("force", "true to delete it also when other files import it")
                 .needs(Verb.EDIT, Verb.RELEASE)
+                .returns(204)
                 .summary("Delete the file; its releases stay and it can be rolled back to any."));
         mountListingsAndHistory(table);
     }
@@ -71,40 +84,47 @@ public final class FileRoutes implements Routes {
         table.add(reading(Route.get(FILES, Permission.READ, "listFiles", this::list))
                 .query("cluster", "only files of this cluster")
                 .needs(Verb.READ)
+                .returns(200, FileList.class)
                 .summary("The files of an application in all clusters, without their texts."));
         table.add(reading(Route.get("/api/v1/envs/{env}/files", Permission.READ, "listEnvironmentFiles", this::page))
                 .query("after", "only files behind this one, as application/cluster/file; from the page before")
                 .query("limit", "most files of the page, 1 to 5000; 100 when absent")
                 .needs(Verb.READ)
+                .returns(200, FileNamePage.class)
                 .summary("The names of an environment's files in all applications."));
         table.add(reading(FileRequests.onFile(
                         Route.get(FILE + "/releases", Permission.READ, "listReleases", this::history)))
                 .query("before", "only releases with smaller numbers; from the page before")
                 .query("limit", "most releases of the page, 1 to 100; 20 when absent")
                 .needs(Verb.READ)
+                .returns(200, ReleaseList.class)
                 .summary("The releases of a file, newest first, without their texts."));
-        table.add(
-                FileRequests.onFile(Route.post(FILE + "/rollback", Permission.PUBLISH, "rollbackFile", this::rollback))
-                        .query("to", "number of the release whose text becomes current again")
-                        .query("message", "why, in your words")
-                        .needs(Verb.ROLLBACK)
-                        .summary("Make a new release with the text of an earlier one."));
+        table.add(FileRequests.publishing(
+                        Route.post(FILE + "/rollback", Permission.PUBLISH, "rollbackFile", this::rollback))
+                .query("to", "number of the release whose text becomes current again")
+                .needs(Verb.ROLLBACK)
+                .summary("Make a new release with the text of an earlier one."));
         table.add(reading(FileRequests.onFile(Route.get(FILE + "/diff", Permission.READ, "diffFile", this::diff)))
                 .query("from", "number of the older release; the parent of 'to' when absent")
                 .query("to", "number of the newer release; the current one when absent")
                 .query("keysUpToLines", "leave the keys out for texts of more lines, which is much faster")
                 .needs(Verb.READ)
+                .returns(200, DiffResponse.class)
                 .summary("What differs between two releases, by line and by key."));
         table.add(reading(Route.get("/api/v1/envs", Permission.READ, "listEnvironments", this::environments))
                 .needs(Verb.READ)
+                .returns(200, EnvironmentList.class)
                 .summary("The environments that have or had files."));
         table.add(reading(Route.get("/api/v1/envs/{env}/apps", Permission.READ, "listApplications", this::applications))
                 .needs(Verb.READ)
+                .returns(200, ApplicationList.class)
                 .summary("The applications of an environment that have or had files."));
     }
 
     private static Route reading(Route route) {
-        return route.query("consistency", CONSISTENCY).query("minRevision", MIN_REVISION);
+        return route.query("consistency", CONSISTENCY)
+                .query("minRevision", MIN_REVISION)
+                .headers(ApiHeader.REVISION);
     }
 
     private CompletableFuture<Reply> put(Request request) {
@@ -147,14 +167,12 @@ public final class FileRoutes implements Routes {
     }
 
     private static Reply published(PublishResult done, Optional<String> warning) {
-        ObjectNode body = FileJson.release(done.release());
-        body.put("created", done.created());
-        if (!done.tuned().isEmpty()) body.set("tuned", Json.tree(Json.write(done.tuned())));
-        warning.ifPresent(text -> body.put("warning", text));
-        if (!done.unresolved().isEmpty()) {
-            ArrayNode unresolved = body.putArray("unresolved");
-            done.unresolved().forEach(unresolved::add);
-        }
+        var body = new PublishResponse(
+                FileJson.release(done.release()),
+                done.created(),
+                FileJson.tunedValues(done.tuned()),
+                warning.orElse(null),
+                emptyToNull(done.unresolved()));
         return Reply.json(done.created() ? 201 : 200, body)
                 .header("ETag", etag(done.release()))
                 .revision(done.revision());
@@ -199,7 +217,7 @@ public final class FileRoutes implements Routes {
             return plainText(view.release().text()).now();
         if (request.queryFlag("brief"))
             return Reply.json(200, FileJson.brief(file, view)).now();
-        ObjectNode json = secrets.isEmpty()
+        FileResponse json = secrets.isEmpty()
                 ? FileJson.view(
                         file,
                         view,
@@ -230,19 +248,18 @@ public final class FileRoutes implements Routes {
                 request.query("after").map(place -> placed(environment, place)).orElse(null);
         return files.list(request.principal(), environment, after, limit, ReadLevel.of(request))
                 .thenApply(listing -> {
-                    ObjectNode json = Json.object().put("revision", listing.revision());
-                    ArrayNode names = json.putArray("files");
-                    for (FileListing.Entry each : listing.files())
-                        names.addObject()
-                                .put("application", each.file().application())
-                                .put("cluster", each.file().cluster())
-                                .put("file", each.file().file())
-                                .put("release", each.pointer().stable());
-                    boolean more = listing.files().size() == limit;
-                    if (more)
-                        json.put("after", place(listing.files().get(limit - 1).file()));
-                    else json.putNull("after");
-                    return Reply.json(200, json).revision(listing.revision());
+                    List<FileNamePage.Entry> names = listing.files().stream()
+                            .map(each -> new FileNamePage.Entry(
+                                    each.file().application(),
+                                    each.file().cluster(),
+                                    each.file().file(),
+                                    each.pointer().stable()))
+                            .toList();
+                    String next = names.size() == limit
+                            ? place(listing.files().get(limit - 1).file())
+                            : null;
+                    return Reply.json(200, new FileNamePage(listing.revision(), names, next))
+                            .revision(listing.revision());
                 });
     }
 
@@ -270,21 +287,15 @@ public final class FileRoutes implements Routes {
 
     private CompletableFuture<Reply> environments(Request request) {
         return files.environments(request.principal(), ReadLevel.of(request))
-                .thenApply(found -> names("environments", found));
+                .thenApply(found -> Reply.json(200, new EnvironmentList(found.revision(), found.names()))
+                        .revision(found.revision()));
     }
 
     private CompletableFuture<Reply> applications(Request request) {
         String environment = FileRequests.name("environment", request.path("env"));
         return files.applications(request.principal(), environment, ReadLevel.of(request))
-                .thenApply(found -> names("applications", found));
-    }
-
-    private static Reply names(String what, NameListing found) {
-        ObjectNode body = Json.object();
-        body.put("revision", found.revision());
-        ArrayNode names = body.putArray(what);
-        found.names().forEach(names::add);
-        return Reply.json(200, body).revision(found.revision());
+                .thenApply(found -> Reply.json(200, new ApplicationList(found.revision(), found.names()))
+                        .revision(found.revision()));
     }
 
     private CompletableFuture<Reply> diff(Request request) {

@@ -1,16 +1,17 @@
 package dev.attune.centre.instances;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.positiveOrNull;
+import static dev.attune.api.ApiValues.time;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.files.CheckResponse;
 import dev.attune.centre.files.CheckResult;
+import dev.attune.centre.files.FileJson;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.policies.PolicyRollout;
-import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.InvalidDocumentException;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -18,9 +19,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
-import dev.attune.rollout.plan.Stage;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -43,6 +42,8 @@ public final class CheckRoutes implements Routes {
                 .needs(Verb.EDIT)
                 .query("cluster", "cluster of the file; default when absent")
                 .query("base", "number of the release that the text was made from; the current one when absent")
+                .accepts("application/octet-stream")
+                .returns(200, CheckResponse.class)
                 .summary("Says what releasing the body would do and changes nothing: whether it is valid, the keys that"
                         + " would change, what others changed since the base, whom it reaches and what holds it up."));
     }
@@ -52,47 +53,40 @@ public final class CheckRoutes implements Routes {
         return files.check(request.principal(), file, request.body(), request.queryLong("base", 0))
                 .thenCombine(
                         fleet.touched(request.principal(), file),
-                        (checked, reached) -> Reply.json(200, json(checked).put("instances", reached.size())));
+                        (checked, reached) -> Reply.json(200, toResponse(checked, reached.size())));
     }
 
-    private ObjectNode json(CheckResult checked) {
-        ObjectNode json = Json.object()
-                .put("valid", checked.problem().isEmpty())
-                .put("current", checked.current())
-                .put("approvals", checked.rules().approvals());
-        checked.problem().ifPresent(problem -> problem(json.putObject("problem"), problem));
-        keys(json.putArray("keys"), checked.keys());
-        keys(json.putArray("overwrites"), checked.overwrites());
-        ArrayNode unresolved = json.putArray("unresolved");
-        checked.unresolved().forEach(unresolved::add);
-        checked.rules().freeze(clock.millis()).ifPresent(freeze -> json.putObject("freeze")
-                .put("until", Instant.ofEpochMilli(freeze.toMillis()).toString())
-                .put("reason", freeze.reason()));
-        checked.policy().ifPresent(policy -> policy(json.putObject("policy"), policy));
-        if (checked.rollout() > 0) json.put("rollout", checked.rollout());
-        return json;
+    private CheckResponse toResponse(CheckResult checked, int instances) {
+        return new CheckResponse(
+                new CheckResponse.Validity(
+                        checked.problem().isEmpty(),
+                        checked.problem().map(CheckRoutes::toViolation).orElse(null)),
+                checked.current(),
+                checked.rules().approvals(),
+                FileJson.changedKeys(checked.keys()),
+                FileJson.changedKeys(checked.overwrites()),
+                List.copyOf(checked.unresolved()),
+                checked.rules()
+                        .freeze(clock.millis())
+                        .map(freeze -> new CheckResponse.Freeze(time(freeze.toMillis()), freeze.reason()))
+                        .orElse(null),
+                checked.policy().map(CheckRoutes::toPolicy).orElse(null),
+                positiveOrNull(checked.rollout()),
+                instances);
     }
 
-    private static void problem(ObjectNode json, AttuneException problem) {
-        json.put("detail", problem.getMessage());
-        if (problem instanceof InvalidDocumentException placed && placed.line() > 0)
-            json.put("line", placed.line()).put("column", placed.column());
+    private static CheckResponse.Violation toViolation(AttuneException problem) {
+        String detail = String.valueOf(problem.getMessage());
+        return problem instanceof InvalidDocumentException placed && placed.line() > 0
+                ? new CheckResponse.Violation(detail, placed.line(), placed.column())
+                : new CheckResponse.Violation(detail, null, null);
     }
 
-    private static void keys(ArrayNode json, List<KeyDiff.Entry> keys) {
-        for (KeyDiff.Entry each : keys) {
-            ObjectNode one = json.addObject().put("key", each.key());
-            if (each.before() != null) one.put("before", each.before());
-            if (each.after() != null) one.put("after", each.after());
-        }
-    }
-
-    private static void policy(ObjectNode json, PolicyRollout policy) {
-        json.put("name", policy.policy()).put("key", policy.key());
-        ArrayNode stages = json.putArray("stages");
-        for (Stage each : policy.strategy().stages()) {
-            if (each.count() > 0) stages.addObject().put("count", each.count());
-            else stages.addObject().put("percent", each.basisPoints() / 100.0);
-        }
+    private static CheckResponse.Policy toPolicy(PolicyRollout policy) {
+        var stages = policy.strategy().stages().stream()
+                .map(each -> new CheckResponse.Stage(
+                        positiveOrNull(each.count()), each.count() > 0 ? null : each.basisPoints() / 100.0))
+                .toList();
+        return new CheckResponse.Policy(policy.policy(), policy.key(), stages);
     }
 }

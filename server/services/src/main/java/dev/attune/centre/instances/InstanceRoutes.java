@@ -1,21 +1,20 @@
 package dev.attune.centre.instances;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.instances.ImpactResponse;
+import dev.attune.api.instances.InstanceList;
+import dev.attune.api.instances.InstanceSearchResponse;
+import dev.attune.api.instances.OutcomeResponse;
+import dev.attune.api.instances.UnusedKeyList;
 import dev.attune.centre.files.FileRequests;
-import dev.attune.config.instance.InstanceRecord;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.KeyReport;
-import java.time.Instant;
-import java.util.Locale;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Who is connected, what a change would touch, and what nobody reads, over HTTP. */
@@ -30,6 +29,7 @@ public final class InstanceRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/envs/{env}/apps/{app}/instances", Permission.READ, "listInstances", this::list)
                 .needs(Verb.READ)
+                .returns(200, InstanceList.class)
                 .summary("The connected instances of an application and what they did with each release."));
         table.add(Route.get("/api/v1/envs/{env}/instances", Permission.READ, "findInstances", this::find)
                 .needs(Verb.READ)
@@ -42,20 +42,24 @@ public final class InstanceRoutes implements Routes {
                 .query("q", "text in the name, the address, the data centre or the labels, whatever its case")
                 .query("after", "only those behind this one; from the page before")
                 .query("limit", "most instances of the page, 1 to 1000; 100 when absent")
+                .returns(200, InstanceSearchResponse.class)
                 .summary(
                         "The connected instances of an environment by page, and how many have which release of what."));
         table.add(Route.get(FileRequests.FILE + "/blast", Permission.READ, "blast", this::blast)
                 .needs(Verb.READ)
                 .query("cluster", "cluster of the file; default when absent")
+                .returns(200, ImpactResponse.class)
                 .summary("The connected instances that a change of the file would touch, also by way of imports."));
         table.add(Route.get(FileRequests.FILE + "/outcome", Permission.READ, "releaseOutcome", this::outcome)
                 .needs(Verb.READ)
                 .query("cluster", "cluster of the file; default when absent")
                 .query("release", "number of the release")
+                .returns(200, OutcomeResponse.class)
                 .summary("How many connected instances of the application a release is for, how many applied it and how"
                         + " many rejected it, and why."));
         table.add(Route.get("/api/v1/envs/{env}/apps/{app}/unused-keys", Permission.READ, "unusedKeys", this::unused)
                 .needs(Verb.READ)
+                .returns(200, UnusedKeyList.class)
                 .summary("Keys of current files that no connected instance has read."));
     }
 
@@ -64,12 +68,7 @@ public final class InstanceRoutes implements Routes {
                         request.principal(),
                         FileRequests.name("environment", request.path("env")),
                         FileRequests.name("application", request.path("app")))
-                .thenApply(all -> {
-                    ObjectNode json = Json.object();
-                    ArrayNode array = json.putArray("instances");
-                    for (InstanceRecord each : all) states(instance(array.addObject(), each), each);
-                    return Reply.json(200, json);
-                });
+                .thenApply(all -> Reply.json(200, new InstanceList(InstanceJson.toStatuses(all))));
     }
 
     private CompletableFuture<Reply> find(Request request) {
@@ -83,76 +82,27 @@ public final class InstanceRoutes implements Routes {
                 FileRequests.name("cluster", request.query("cluster").orElse(Coordinate.DEFAULT_CLUSTER)),
                 request.queryLong("release", 0),
                 request.query("state").map(InstanceRoutes::state),
-                request.query("effect").map(KeyStatusBody::parseEffect),
+                request.query("effect").map(InstanceJson::parseEffect),
                 request.query("q").orElse(""),
                 request.query("after").orElse(""),
                 (int) Math.max(1, Math.min(request.queryLong("limit", 100), InstancePage.LIMIT_MAX)));
         return fleet.find(request.principal(), FileRequests.name("environment", request.path("env")), wish)
-                .thenApply(page -> Reply.json(200, json(page)));
+                .thenApply(page -> Reply.json(200, InstanceJson.toResponse(page)));
     }
 
     private static FileRolloutStatus.State state(String word) {
         for (FileRolloutStatus.State each : FileRolloutStatus.State.values())
-            if (word(each).equals(word)) return each;
+            if (InstanceJson.label(each).equals(word)) return each;
         throw FileRequests.invalid("state: not understood (expected: applied, offered or rejected)");
-    }
-
-    private static ObjectNode json(InstancePage page) {
-        ObjectNode json = Json.object().put("count", page.found());
-        ArrayNode counts = json.putArray("counts");
-        page.counts().forEach((has, instances) -> counts.addObject()
-                .put("application", has.application())
-                .put("file", has.file())
-                .put("release", has.release())
-                .put("state", word(has.state()))
-                .put("instances", instances));
-        ArrayNode array = json.putArray("instances");
-        for (InstanceRecord each : page.instances()) states(instance(array.addObject(), each), each);
-        return json.put("after", page.after().isEmpty() ? null : page.after());
-    }
-
-    private static ObjectNode instance(ObjectNode json, InstanceRecord each) {
-        json.put("id", each.spec().id())
-                .put("application", each.spec().application())
-                .put("cluster", each.spec().cluster())
-                .put("dataCentre", each.spec().dataCentre())
-                .put("ip", each.spec().ip())
-                .put("node", each.node())
-                .put("follower", each.follower())
-                .put("connected", Instant.ofEpochMilli(each.connectedMillis()).toString());
-        ObjectNode labels = json.putObject("labels");
-        each.spec().labels().forEach(labels::put);
-        return json;
-    }
-
-    private static void states(ObjectNode json, InstanceRecord record) {
-        ArrayNode states = json.putArray("files");
-        for (FileRolloutStatus each : FileRolloutStatus.of(record)) {
-            ObjectNode one = states.addObject().put("file", each.file());
-            if (each.offered() > 0) one.put("offered", each.offered());
-            one.put("release", each.release()).put("state", word(each.state()));
-            if (each.state() == FileRolloutStatus.State.REJECTED) one.put("reason", each.reason());
-            if (each.running() != null) one.put("running", each.running());
-            KeyReport keys = each.keys();
-            if (keys == null) continue;
-            one.putPOJO("keys", keys.all().stream().map(KeyStatusBody::of).toList());
-            if (keys.omitted() > 0) one.put("keysOmitted", keys.omitted());
-        }
-    }
-
-    private static String word(FileRolloutStatus.State state) {
-        return state.name().toLowerCase(Locale.ROOT);
     }
 
     private CompletableFuture<Reply> blast(Request request) {
         Coordinate file = FileRequests.coordinate(request);
-        return fleet.touched(request.principal(), file).thenApply(touched -> {
-            ObjectNode json = Json.object();
-            ArrayNode array = json.putArray("instances");
-            for (InstanceRecord each : touched) instance(array.addObject(), each);
-            json.put("count", array.size());
-            return Reply.json(200, json);
-        });
+        return fleet.touched(request.principal(), file)
+                .thenApply(touched -> Reply.json(
+                        200,
+                        new ImpactResponse(
+                                touched.stream().map(InstanceJson::toInfo).toList(), touched.size())));
     }
 
     private CompletableFuture<Reply> outcome(Request request) {
@@ -160,15 +110,19 @@ public final class InstanceRoutes implements Routes {
         long release = request.queryLong("release", 0);
         if (release < 1) throw FileRequests.invalid("release: missing (expected: the number of a release)");
         return fleet.outcome(request.principal(), file, release).thenApply(outcome -> {
-            ObjectNode json = Json.object()
-                    .put("release", release)
-                    .put("instances", outcome.instances())
-                    .put("applied", outcome.applied())
-                    .put("rejected", outcome.rejected());
-            ArrayNode why = json.putArray("reasons");
-            outcome.reasons().forEach(why::add);
-            json.put("keysUnknown", outcome.keysUnknown()).putPOJO("keys", outcome.keys());
-            return Reply.json(200, json);
+            var keys = outcome.keys().stream()
+                    .map(each -> new OutcomeResponse.Key(each.key(), each.effect(), each.instances(), each.detail()))
+                    .toList();
+            return Reply.json(
+                    200,
+                    new OutcomeResponse(
+                            release,
+                            outcome.instances(),
+                            outcome.applied(),
+                            outcome.rejected(),
+                            List.copyOf(outcome.reasons()),
+                            outcome.keysUnknown(),
+                            keys));
         });
     }
 
@@ -178,14 +132,11 @@ public final class InstanceRoutes implements Routes {
                         FileRequests.name("environment", request.path("env")),
                         FileRequests.name("application", request.path("app")))
                 .thenApply(unused -> {
-                    ObjectNode json = Json.object().put("instances", unused.instances());
-                    ArrayNode keys = json.putArray("keys");
-                    for (InstanceService.Unused.Key each : unused.keys())
-                        keys.addObject()
-                                .put("file", each.file().file())
-                                .put("cluster", each.file().cluster())
-                                .put("key", each.key());
-                    return Reply.json(200, json);
+                    var keys = unused.keys().stream()
+                            .map(each -> new UnusedKeyList.Entry(
+                                    each.file().file(), each.file().cluster(), each.key()))
+                            .toList();
+                    return Reply.json(200, new UnusedKeyList(unused.instances(), keys));
                 });
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.centre.notify;
 
+import dev.attune.api.notify.ChannelRequest;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.notify.channel.Channel;
 import dev.attune.centre.notify.channel.ChannelType;
@@ -8,7 +9,6 @@ import dev.attune.centre.notify.channel.Receiver;
 import dev.attune.centre.notify.channel.Signatures;
 import dev.attune.centre.notify.event.EventType;
 import dev.attune.centre.secrets.Secrets;
-import dev.attune.config.notify.NotificationApi.ChannelRequest;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.net.URI;

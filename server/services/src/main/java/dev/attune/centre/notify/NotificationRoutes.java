@@ -2,11 +2,13 @@ package dev.attune.centre.notify;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.notify.ChannelListResponse;
+import dev.attune.api.notify.ChannelRequest;
+import dev.attune.api.notify.DeliveryListResponse;
+import dev.attune.api.notify.DeliveryResponse;
+import dev.attune.api.notify.Destinations;
+import dev.attune.api.notify.SavedChannelResponse;
 import dev.attune.centre.files.FileRequests;
-import dev.attune.config.notify.NotificationApi.ChannelListResponse;
-import dev.attune.config.notify.NotificationApi.ChannelRequest;
-import dev.attune.config.notify.NotificationApi.DeliveryListResponse;
-import dev.attune.config.notify.NotificationApi.Destinations;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -32,25 +34,32 @@ public final class NotificationRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.get(DESTINATIONS, Permission.ADMIN, "listNotificationDestinations", this::listDestinations)
+                .returns(200, Destinations.class)
                 .summary("Lists the origins that notifications may be sent to."));
         table.add(Route.post(DESTINATIONS, Permission.ADMIN, "allowNotificationDestinations", this::allow)
-                .summary("Permits more origins: {\"destinations\": [\"https://hooks.slack.com\"]}"));
+                .accepts(Destinations.class)
+                .returns(200, Destinations.class)
+                .summary("Permits more origins."));
         table.add(Route.delete(DESTINATIONS, Permission.ADMIN, "disallowNotificationDestination", this::disallow)
                 .query("destination", "the origin to remove")
+                .returns(200, Destinations.class)
                 .summary("Removes a permitted origin."));
         table.add(Route.get(ENVIRONMENT + "/channels", Permission.ADMIN, "listNotificationChannels", this::listChannels)
                 .needs(Verb.ADMIN)
+                .returns(200, ChannelListResponse.class)
                 .summary("Lists the notification channels, without their URLs and keys."));
         table.add(Route.put(CHANNEL, Permission.ADMIN, "putNotificationChannel", this::saveChannel)
                 .needs(Verb.ADMIN)
-                .summary(
-                        "Creates or updates a channel: {\"type\": \"slack\", \"url\": \"https://…\", \"signingKey\": \"\","
-                                + " \"events\": [], \"applications\": []}; omitted fields keep their values"));
+                .accepts(ChannelRequest.class)
+                .returns(200, SavedChannelResponse.class)
+                .summary("Creates or updates a channel. Absent fields keep their values."));
         table.add(Route.delete(CHANNEL, Permission.ADMIN, "deleteNotificationChannel", this::removeChannel)
                 .needs(Verb.ADMIN)
+                .returns(204)
                 .summary("Removes a channel and its pending deliveries."));
         table.add(Route.post(CHANNEL + "/test", Permission.ADMIN, "testNotificationChannel", this::sendTest)
                 .needs(Verb.ADMIN)
+                .returns(200, DeliveryResponse.class)
                 .summary("Sends a test message and returns whether the receiver accepted it."));
         table.add(Route.get(
                         ENVIRONMENT + "/deliveries",
@@ -58,6 +67,7 @@ public final class NotificationRoutes implements Routes {
                         "listNotificationDeliveries",
                         this::listDeliveries)
                 .needs(Verb.ADMIN)
+                .returns(200, DeliveryListResponse.class)
                 .summary("Lists the pending deliveries, then the finished ones, newest first."));
     }
 

@@ -1,19 +1,19 @@
 package dev.attune.centre.overview;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.overview.OverviewResponse;
 import dev.attune.centre.changes.ChangeJson;
 import dev.attune.centre.rollouts.RolloutJson;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.rollout.record.RolloutRecord;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
@@ -31,6 +31,7 @@ public final class OverviewRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/attention", Permission.READ, "attention", this::waiting)
                 .needs(Verb.READ)
+                .returns(200, OverviewResponse.class)
                 .summary(
                         "What waits for somebody or is under way in all environments that the caller may see: rollouts,"
                                 + " changes, proposals of policies, releases that instances rejected; and the cluster's state in"
@@ -38,48 +39,38 @@ public final class OverviewRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> waiting(Request request) {
-        return attention.of(request.principal()).thenApply(seen -> Reply.json(200, json(seen)));
+        return attention.of(request.principal()).thenApply(seen -> Reply.json(200, toResponse(seen)));
     }
 
-    private static ObjectNode json(OverviewService.Seen seen) {
-        ObjectNode json = Json.object()
-                .put("cluster", seen.cluster().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        ArrayNode environments = json.putArray("environments");
-        ArrayNode rollouts = json.putArray("rollouts");
-        ArrayNode changes = json.putArray("changes");
-        ArrayNode policies = json.putArray("policies");
-        ArrayNode rejections = json.putArray("rejections");
+    private static OverviewResponse toResponse(OverviewService.Seen seen) {
+        List<OverviewResponse.Environment> environments = new ArrayList<>();
+        List<RolloutRecord> rollouts = new ArrayList<>();
+        List<OverviewResponse.OpenChange> changes = new ArrayList<>();
+        List<Object> policies = new ArrayList<>();
+        List<OverviewResponse.RejectedRelease> rejections = new ArrayList<>();
         for (InEnvironment each : seen.environments()) {
-            ArrayNode applications = environments
-                    .addObject()
-                    .put("name", each.name())
-                    .put("approvals", each.approvals())
-                    .putArray("applications");
-            each.applications().forEach(applications::add);
-            each.rollouts().stream()
-                    .filter(one -> !one.phase().isEnd())
-                    .forEach(one -> rollouts.add(RolloutJson.record(one)));
-            each.changes().forEach(one -> changes.add(ChangeJson.of(one).put("environment", each.name())));
+            environments.add(new OverviewResponse.Environment(each.name(), each.approvals(), each.applications()));
+            rollouts.addAll(each.rollouts());
+            each.changes()
+                    .forEach(one -> changes.add(new OverviewResponse.OpenChange(ChangeJson.of(one), each.name())));
             policies.addAll(each.policies());
             for (Rejection one : each.rejections())
-                rejections
-                        .addObject()
-                        .put("environment", each.name())
-                        .put("application", one.application())
-                        .put("file", one.file())
-                        .put("release", one.release())
-                        .put("instances", one.instances())
-                        .put("reason", one.reason());
+                rejections.add(new OverviewResponse.RejectedRelease(
+                        each.name(), one.application(), one.file(), one.release(), one.instances(), one.reason()));
         }
-        ArrayNode latest = json.putArray("latest");
-        seen.environments().stream()
-                .flatMap(each -> each.rollouts().stream())
+        var active = rollouts.stream()
+                .filter(each -> !each.phase().isEnd())
+                .map(RolloutJson::record)
+                .toList();
+        var latest = rollouts.stream()
                 .filter(each -> each.phase().isEnd())
                 .sorted(Comparator.comparingLong(
                                 (RolloutRecord each) -> each.times().createdMillis())
                         .reversed())
                 .limit(LATEST)
-                .forEach(each -> latest.add(RolloutJson.record(each)));
-        return json;
+                .map(RolloutJson::record)
+                .toList();
+        String health = seen.cluster().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return new OverviewResponse(health, environments, active, changes, policies, rejections, latest);
     }
 }

@@ -1,9 +1,13 @@
 package dev.attune.centre.rollouts;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.events.ConfigEvent;
+import dev.attune.api.events.DirectiveEvent;
+import dev.attune.api.events.EndEvent;
+import dev.attune.api.events.SessionEvent;
+import dev.attune.api.instances.ParticipantReport;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.instances.InstanceRegistry;
 import dev.attune.centre.subscribe.SharedUpdate;
@@ -32,7 +36,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a client take part in rollouts over plain HTTP. It receives updates and directives as server-sent events and
@@ -50,12 +53,6 @@ public final class ParticipantRoutes implements Routes {
     private record Participant(
             String caller, InstanceSpec spec, InstanceRegistry.Entry entry, CompletableFuture<Voters.Seat> seat) {}
 
-    /** The data of the {@code session} event. */
-    private record SessionEvent(String session) {}
-
-    /** The data of a {@code directive} event. With {@code PREPARE}, {@code update} is the change to check. */
-    private record DirectiveEvent(Directive.Kind kind, long rollout, long step, @Nullable RawValue update) {}
-
     public ParticipantRoutes(SubscriptionService subscriptions, InstanceRegistry instances, Voters voters) {
         this.subscriptions = subscriptions;
         this.instances = instances;
@@ -68,14 +65,18 @@ public final class ParticipantRoutes implements Routes {
                 FileRequests.asInstance(Route.get(PATH, Permission.READ, "participate", this::open))
                         .query("files", "file names, separated by commas; all files when absent")
                         .needs(Verb.READ)
+                        .streams(SessionEvent.class)
+                        .streams(ConfigEvent.class)
+                        .streams(DirectiveEvent.class)
+                        .streams(EndEvent.class)
                         .summary(
                                 "Server-sent events for an instance that votes in rollouts: session, config, change, directive."));
         table.add(Route.post(PATH + "/{session}", Permission.READ, "reportAsParticipant", this::report)
                 .body(REPORT_BYTES_MAX)
                 .needs(Verb.READ)
-                .summary("Reports releases and responds to a directive, on the node of the event stream: {\"files\":"
-                        + " [{\"file\": \"f.yaml\", \"release\": 3, \"applied\": true}], \"answer\": {\"kind\":"
-                        + " \"APPLIED\", \"rollout\": 1, \"step\": 5}}."));
+                .accepts(ParticipantReport.class)
+                .returns(204)
+                .summary("Reports releases and responds to a directive. Send it to the node of the event stream."));
     }
 
     private CompletableFuture<Reply> open(Request request) {
@@ -117,12 +118,12 @@ public final class ParticipantRoutes implements Routes {
         if (message instanceof SubscriptionMessage.Directed directed) {
             Directive directive = directed.directive();
             SharedUpdate update = directed.update();
-            RawValue json =
-                    update == null ? null : new RawValue(SseRoutes.json(update).toUtf8());
+            ConfigEvent json = update == null ? null : SseRoutes.toEvent(update);
             return stream.offer(
                     "",
                     "directive",
-                    Json.write(new DirectiveEvent(directive.kind(), directive.rollout(), directive.step(), json)));
+                    Json.write(
+                            new DirectiveEvent(directive.kind().name(), directive.rollout(), directive.step(), json)));
         }
         boolean sent = SseRoutes.send(stream, message);
         if (sent && message instanceof SharedUpdate update) participant.entry.offered(update.update());
@@ -131,8 +132,8 @@ public final class ParticipantRoutes implements Routes {
 
     private CompletableFuture<Reply> report(Request request) {
         ParticipantReport report = request.json(ParticipantReport.class);
-        List<ClientFrame.FileState> states = report.toStates();
-        Optional<Answer> answer = report.toAnswer();
+        List<ClientFrame.FileState> states = ParticipantReportReader.readStates(report);
+        Optional<Answer> answer = ParticipantReportReader.readAnswer(report, states);
         Participant participant = participants.get(request.path("session"));
         if (participant == null
                 || !participant.caller.equals(request.principal().name())

@@ -1,6 +1,6 @@
 package dev.attune.centre.rollouts;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.keyspace.KeyspaceClient;
@@ -261,10 +261,11 @@ public final class RolloutOperations {
     }
 
     /** What was seen of the stages of a rollout that is judged, by step. */
-    CompletableFuture<List<JsonNode>> evidence(RolloutRecord record) {
+    CompletableFuture<List<StageAssessment>> evidence(RolloutRecord record) {
         return reads.range(RolloutKeys.evidence(record.environment(), record.number()), ReadLevel.STALE)
-                .thenApply(found ->
-                        found.stream().map(each -> Json.tree(each.value())).toList());
+                .thenApply(found -> found.stream()
+                        .map(each -> Json.readLeniently(Json.tree(each.value()), StageAssessment.class))
+                        .toList());
     }
 
     /**

@@ -1,12 +1,14 @@
 package dev.attune.centre.rollouts;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.RolloutInstanceList;
+import dev.attune.api.rollouts.RolloutList;
+import dev.attune.api.rollouts.RolloutResponse;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.centre.files.FileRequests;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -19,6 +21,8 @@ import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -43,29 +47,26 @@ public final class RolloutRoutes implements Routes {
                 .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .query("wait", "answer when it has ended, at the latest after so many seconds, at most 30")
-                .summary(
-                        "Writes releases and brings them to the instances: {\"strategy\": \"atomic\", \"quorumPercent\":"
-                                + " 100, \"files\": [{\"application\": \"a\", \"file\": \"f.yaml\", \"text\": \"…\"}], \"seconds\":"
-                                + " {\"prepare\": 30, \"stage\": 30, \"apply\": 30, \"undo\": 30, \"lost\": 20}, \"taken\":"
-                                + " \"refuse\"}; strategy progressive has \"stages\": [{\"count\": 1, \"seconds\": 10},"
-                                + " {\"percent\": 30}], and \"guards\", a text by which they are judged; strategy policy, and"
-                                + " none, go by the rollout policy that names a key which is changed; a file may have instead"
-                                + " of text \"set\": {\"key\": \"value\"}, the release to return to, or \"delete\": true; taken queue waits for another"
-                                + " rollout of a file, override aborts it."));
+                .accepts(StartRolloutRequest.class)
+                .returns(201, RolloutResponse.class)
+                .summary("Writes releases and rolls them out to the instances."));
         table.add(Route.get(ALL, Permission.READ, "listRollouts", this::list)
                 .needs(Verb.READ)
                 .query("limit", "most rollouts; 100 when absent")
+                .returns(200, RolloutList.class)
                 .summary("The rollouts of an environment, newest first."));
         table.add(Route.get(ONE, Permission.READ, "getRollout", this::get)
                 .needs(Verb.READ)
                 .query("wait", "answer when it has ended, at the latest after so many seconds, at most 30")
                 .query("after", "with wait: answer also when it has come to a later step than this")
+                .returns(200, RolloutResponse.class)
                 .summary("Where a rollout stands, and how many instances are in which state."));
         table.add(Route.get(ONE + "/instances", Permission.READ, "listRolloutInstances", this::instances)
                 .needs(Verb.READ)
                 .query("state", "only those in this state, as in REJECTED")
                 .query("limit", "most instances; 1000 when absent")
                 .query("since", "only those that changed after this revision, of an answer before; without notAsked")
+                .returns(200, RolloutInstanceList.class)
                 .summary("What each targeted instance did, and which connected ones are not asked."));
         command(table, RolloutControl.Kind.PAUSE, "pauseRollout", "Goes no further; still goes back by itself.");
         command(table, RolloutControl.Kind.RESUME, "resumeRollout", "Goes on.");
@@ -84,33 +85,39 @@ public final class RolloutRoutes implements Routes {
                         .thenApply(record -> Reply.json(200, RolloutJson.record(record))))
                 .query("message", "why, in your words")
                 .needs(Verb.RELEASE)
+                .returns(200, RolloutInfo.class)
                 .summary(summary));
     }
 
     private CompletableFuture<Reply> start(Request request) {
-        RolloutBody body = request.json(RolloutBody.class);
+        StartRolloutRequest body = request.json(StartRolloutRequest.class);
         String environment = environment(request);
         String message = body.message() == null ? "" : body.message();
         if (message.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
-        return rollouts.start(request.principal(), environment, body.toRequest(message), body.wishes(environment))
+        var reader = new RolloutRequestReader(body);
+        return rollouts.start(
+                        request.principal(), environment, reader.toRequest(message), reader.toUpdates(environment))
                 .thenCompose(record -> started(request, record));
     }
 
     private CompletableFuture<Reply> started(Request request, RolloutRecord record) {
         long wait = waitMillis(request);
-        if (wait == 0) return CompletableFuture.completedFuture(Reply.json(201, RolloutJson.record(record)));
+        if (wait == 0)
+            return Reply.json(201, new RolloutResponse(RolloutJson.record(record), null, null, null))
+                    .now();
         return rollouts.await(request.principal(), record.environment(), record.number(), Long.MAX_VALUE, wait)
-                .thenApply(rollout -> Reply.json(201, RolloutJson.rollout(rollout)));
+                .thenApply(rollout -> Reply.json(201, RolloutJson.toResponse(rollout, List.of())));
     }
 
     private CompletableFuture<Reply> list(Request request) {
         long limit = request.queryLong("limit", 100);
-        return rollouts.list(request.principal(), environment(request)).thenApply(all -> {
-            ObjectNode json = Json.object();
-            ArrayNode array = json.putArray("rollouts");
-            all.stream().limit(limit).map(RolloutJson::record).forEach(array::add);
-            return Reply.json(200, json);
-        });
+        return rollouts.list(request.principal(), environment(request))
+                .thenApply(all -> Reply.json(
+                        200,
+                        new RolloutList(all.stream()
+                                .limit(limit)
+                                .map(RolloutJson::record)
+                                .toList())));
     }
 
     private CompletableFuture<Reply> get(Request request) {
@@ -120,11 +127,8 @@ public final class RolloutRoutes implements Routes {
         CompletableFuture<Rollout> found = wait == 0
                 ? rollouts.get(caller, environment(request), number(request))
                 : rollouts.await(caller, environment(request), number(request), after, wait);
-        return found.thenCompose(now -> rollouts.evidence(caller, now.record()).thenApply(evidence -> {
-            ObjectNode json = RolloutJson.rollout(now);
-            if (!evidence.isEmpty()) json.putArray("judged").addAll(evidence);
-            return Reply.json(200, json);
-        }));
+        return found.thenCompose(now -> rollouts.evidence(caller, now.record())
+                .thenApply(evidence -> Reply.json(200, RolloutJson.toResponse(now, evidence))));
     }
 
     private static long waitMillis(Request request) {
@@ -139,26 +143,26 @@ public final class RolloutRoutes implements Routes {
         return rollouts.get(request.principal(), environment(request), number(request))
                 .thenCompose(
                         rollout -> silent(request.principal(), rollout, since).thenApply(silent -> {
-                            ObjectNode json =
-                                    Json.object().put("count", rollout.targets().size());
-                            ArrayNode array = json.putArray("instances");
+                            List<RolloutInstanceList.Target> targets = new ArrayList<>();
                             rollout.targets().forEach((instance, target) -> {
                                 boolean wanted = target.revision() > since
                                         && (only.isEmpty()
                                                 || only.get()
                                                         == target.progress().state());
-                                if (wanted && array.size() < limit)
-                                    array.add(RolloutJson.target(instance, target.progress()));
+                                if (wanted && targets.size() < limit)
+                                    targets.add(RolloutJson.toTarget(instance, target.progress()));
                             });
-                            json.put("revision", newest(rollout));
-                            if (since > 0) return Reply.json(200, json);
-                            ArrayNode others = json.putArray("notAsked");
-                            for (InstanceRef each : silent)
-                                if (others.size() < limit)
-                                    others.addObject()
-                                            .put("application", each.application())
-                                            .put("id", each.id());
-                            return Reply.json(200, json);
+                            var notAsked = silent.stream()
+                                    .limit(limit)
+                                    .map(each -> new RolloutInstanceList.Bystander(each.application(), each.id()))
+                                    .toList();
+                            return Reply.json(
+                                    200,
+                                    new RolloutInstanceList(
+                                            rollout.targets().size(),
+                                            targets,
+                                            newest(rollout),
+                                            since > 0 ? null : notAsked));
                         }));
     }
 

@@ -1,8 +1,8 @@
 package dev.attune.centre.rollouts;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.files.FileWrites;
 import dev.attune.centre.files.TunedKey;
@@ -107,7 +107,7 @@ public final class RolloutService {
     }
 
     /** What was seen of the stages of a rollout that is judged, by step. */
-    public CompletableFuture<List<JsonNode>> evidence(Principal caller, RolloutRecord record) {
+    public CompletableFuture<List<StageAssessment>> evidence(Principal caller, RolloutRecord record) {
         return rollouts.evidence(allowed(caller, Verb.READ, record));
     }
 

@@ -1,8 +1,8 @@
 package dev.attune.centre.search;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Principal;
+import dev.attune.api.transfer.SearchResponse;
+import dev.attune.centre.files.FileJson;
 import dev.attune.centre.files.FileListing;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileWalker;
@@ -11,11 +11,12 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.format.Documents;
 import dev.attune.config.settings.FileSettings;
-import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -47,11 +48,11 @@ public final class FileSearch {
             Optional<String> tag,
             Optional<String> owner) {}
 
-    public CompletableFuture<ObjectNode> run(Principal caller, Wish wish) {
+    public CompletableFuture<SearchResponse> run(Principal caller, Wish wish) {
         Running search = new Running(caller, wish);
         return new FileWalker(files, caller)
                 .run(wish.environment, wish.application, search::visit)
-                .thenApply(all -> search.json.put("truncated", !all));
+                .thenApply(all -> new SearchResponse(search.hits, !all));
     }
 
     /** One search under way; one step at a time touches it. */
@@ -59,8 +60,7 @@ public final class FileSearch {
         private final Principal caller;
         private final Wish wish;
         private final String wanted;
-        private final ObjectNode json = Json.object();
-        private final ArrayNode hits = json.putArray("hits");
+        private final List<SearchResponse.Hit> hits = new ArrayList<>();
         private final Map<String, Map<String, FileSettings>> known = new LinkedHashMap<>();
         private int seen;
         private long valueChars;
@@ -122,13 +122,8 @@ public final class FileSearch {
         private void hit(Coordinate file, FileSettings said, String key, String value) {
             if (isFull()) return;
             valueChars += key.length() + value.length();
-            ObjectNode hit = hits.addObject()
-                    .put("environment", file.environment())
-                    .put("application", file.application())
-                    .put("cluster", file.cluster())
-                    .put("file", file.file())
-                    .put("owner", said.owner());
-            if (!key.isEmpty()) hit.put("key", key).put("value", value);
+            hits.add(new SearchResponse.Hit(
+                    FileJson.location(file), said.owner(), key.isEmpty() ? null : key, key.isEmpty() ? null : value));
         }
     }
 }

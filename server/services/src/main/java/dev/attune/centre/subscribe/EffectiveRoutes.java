@@ -1,23 +1,26 @@
 package dev.attune.centre.subscribe;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.emptyToNull;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.instances.EffectiveResponse;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.TunedKey;
-import dev.attune.http.Json;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FileContent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves the effective configuration of an instance, with the layer that each key comes from. */
@@ -36,6 +39,8 @@ public final class EffectiveRoutes implements Routes {
         table.add(FileRequests.asInstance(Route.get(
                         "/api/v1/envs/{env}/apps/{app}/effective", Permission.READ, "effective", this::effective))
                 .needs(Verb.READ)
+                .returns(200, EffectiveResponse.class)
+                .headers(ApiHeader.REVISION)
                 .summary("What an instance with these coordinates and labels gets, and the layer of each key."));
     }
 
@@ -43,7 +48,8 @@ public final class EffectiveRoutes implements Routes {
         return subscriptions
                 .effective(request.principal(), FileRequests.instance(request))
                 .thenCompose(found -> findTuned(request.principal(), found)
-                        .thenApply(tuned -> Reply.json(200, json(found, tuned)).revision(found.revision())));
+                        .thenApply(tuned ->
+                                Reply.json(200, toResponse(found, tuned)).revision(found.revision())));
     }
 
     private CompletableFuture<Map<Coordinate, List<TunedKey>>> findTuned(Principal caller, EffectiveFiles found) {
@@ -61,28 +67,33 @@ public final class EffectiveRoutes implements Routes {
         return read.thenApply(done -> tuned);
     }
 
-    private static ObjectNode json(EffectiveFiles found, Map<Coordinate, List<TunedKey>> tuned) {
-        ObjectNode json = Json.object().put("revision", found.revision());
-        ArrayNode files = json.putArray("files");
-        for (EffectiveFiles.EffectiveFile file : found.files()) {
-            ArrayNode keys = files.addObject()
-                    .put("file", file.content().file())
-                    .put("cluster", file.content().cluster())
-                    .put("release", file.content().release())
-                    .put("gray", file.gray())
-                    .put("sha256", file.content().sha256())
-                    .putArray("keys");
-            for (EffectiveFiles.Value value : file.keys()) {
-                ObjectNode each = keys.addObject()
-                        .put("key", value.key())
-                        .put(value.masked() ? "maskedValue" : "value", value.value())
-                        .put("layer", value.layer());
-                for (TunedKey key : tuned.getOrDefault(value.source(), List.of()))
-                    if (key.key().equals(value.key()) && key.tuned().equals(value.value()))
-                        each.put("declared", key.declared()).put("tunedBy", key.policy());
-                if (!value.unresolved().isEmpty()) value.unresolved().forEach(each.putArray("unresolved")::add);
-            }
-        }
-        return json;
+    private static EffectiveResponse toResponse(EffectiveFiles found, Map<Coordinate, List<TunedKey>> tuned) {
+        return new EffectiveResponse(
+                found.revision(),
+                found.files().stream().map(file -> toEntry(file, tuned)).toList());
+    }
+
+    private static EffectiveResponse.Entry toEntry(
+            EffectiveFiles.EffectiveFile file, Map<Coordinate, List<TunedKey>> tuned) {
+        FileContent content = file.content();
+        var keys = file.keys().stream()
+                .map(each -> toKey(each, tuned.getOrDefault(each.source(), List.of())))
+                .toList();
+        return new EffectiveResponse.Entry(
+                content.file(), content.cluster(), content.release(), file.gray(), content.sha256(), keys);
+    }
+
+    private static EffectiveResponse.Key toKey(EffectiveFiles.Value value, List<TunedKey> candidates) {
+        Optional<TunedKey> tuned = candidates.stream()
+                .filter(each -> each.key().equals(value.key()) && each.tuned().equals(value.value()))
+                .findFirst();
+        return new EffectiveResponse.Key(
+                value.key(),
+                value.masked() ? null : value.value(),
+                value.masked() ? value.value() : null,
+                value.layer(),
+                tuned.map(TunedKey::declared).orElse(null),
+                tuned.map(TunedKey::policy).orElse(null),
+                emptyToNull(value.unresolved()));
     }
 }

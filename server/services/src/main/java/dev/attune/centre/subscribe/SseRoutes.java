@@ -1,11 +1,12 @@
 package dev.attune.centre.subscribe;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.events.ConfigEvent;
+import dev.attune.api.events.EndEvent;
 import dev.attune.centre.files.FileRequests;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -14,7 +15,6 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.http.SseStream;
 import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
@@ -23,6 +23,8 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.Names;
 import dev.attune.model.text.TextFile;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,6 +66,9 @@ public final class SseRoutes implements Routes {
                 .query("instance", "id of the instance; with it the subscriber is listed as a follower")
                 .query("after", "as Last-Event-ID, for clients that cannot send it")
                 .needs(Verb.READ)
+                .streams(ConfigEvent.class)
+                .streams(EndEvent.class)
+                .headers(ApiHeader.LAST_EVENT_ID)
                 .summary("Server-sent events: the complete configuration, then each change."));
     }
 
@@ -108,47 +113,46 @@ public final class SseRoutes implements Routes {
         if (message instanceof SharedUpdate shared) {
             ConfigUpdate update = shared.update();
             String event = update.complete() ? "config" : "change";
-            return stream.offer(Long.toString(update.revision()), event, shared.text(SseRoutes::json));
+            return stream.offer(
+                    Long.toString(update.revision()), event, shared.text(each -> Json.write(toEvent(each))));
         }
         if (message instanceof SubscriptionMessage.Ended ended) {
-            ObjectNode json = Json.object();
-            json.put("code", ended.code().name());
-            json.put("message", ended.message());
-            stream.offer("", "end", Json.write(json));
+            stream.offer("", "end", Json.write(new EndEvent(ended.code().name(), ended.message())));
             stream.close();
         }
         return true;
     }
 
     /** Returns the data of the event for an update. */
-    public static Bytes json(SharedUpdate shared) {
+    public static ConfigEvent toEvent(SharedUpdate shared) {
         ConfigUpdate update = shared.update();
-        ObjectNode json = Json.object();
-        json.put("revision", update.revision());
-        json.put("complete", update.complete());
-        ArrayNode files = json.putArray("files");
-        for (FileContent file : update.files()) {
-            ObjectNode each = files.addObject();
-            each.put("file", file.file());
-            each.put("cluster", file.cluster());
-            each.put("release", file.release());
-            each.put("revision", file.revision());
-            each.put("sha256", file.sha256());
-            putContent(each, file, shared.isMasked(file));
-        }
-        ArrayNode removed = json.putArray("removed");
-        update.removed().forEach(removed::add);
-        return Json.write(json);
+        var files = update.files().stream()
+                .map(file -> toEntry(file, shared.isMasked(file)))
+                .toList();
+        return new ConfigEvent(update.revision(), update.complete(), files, List.copyOf(update.removed()));
     }
 
-    /** Masked content gets fields of its own, so that no application can take a mask for a value. */
-    private static void putContent(ObjectNode json, FileContent file, boolean masked) {
+    private static ConfigEvent.Entry toEntry(FileContent file, boolean masked) {
         Map<String, String> keys = file.keys();
-        json.put(masked && keys == null ? "maskedText" : "text", TextFile.shown(file.text()));
-        if (keys == null) return;
-        ObjectNode values = json.putObject("keys");
-        ObjectNode masks = masked ? json.putObject("maskedKeys") : values;
-        keys.forEach((key, value) -> (masked && value.contains(MaskedSecrets.MASK) ? masks : values).put(key, value));
+        Map<String, String> maskedKeys = null;
+        if (masked && keys != null) {
+            maskedKeys = new LinkedHashMap<>(keys);
+            maskedKeys.values().removeIf(value -> !value.contains(MaskedSecrets.MASK));
+            keys = new LinkedHashMap<>(keys);
+            keys.keySet().removeAll(maskedKeys.keySet());
+        }
+        String text = TextFile.shown(file.text());
+        boolean textMasked = masked && keys == null;
+        return new ConfigEvent.Entry(
+                file.file(),
+                file.cluster(),
+                file.release(),
+                file.revision(),
+                file.sha256(),
+                textMasked ? null : text,
+                textMasked ? text : null,
+                keys,
+                maskedKeys);
     }
 
     private static InstanceSpec instance(Request request) {

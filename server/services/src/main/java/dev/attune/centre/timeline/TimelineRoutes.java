@@ -1,18 +1,20 @@
 package dev.attune.centre.timeline;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.emptyToNull;
+import static dev.attune.api.ApiValues.positiveOrNull;
+import static dev.attune.api.ApiValues.time;
+import static dev.attune.api.ApiValues.timeOrNull;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.overview.TimelinePage;
+import dev.attune.centre.files.FileJson;
 import dev.attune.centre.files.FileRequests;
-import dev.attune.config.diff.KeyDiff;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
-import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
 /** What happened to an application, over HTTP. */
@@ -31,6 +33,7 @@ public final class TimelineRoutes implements Routes {
                 .needs(Verb.READ)
                 .query("before", "only what happened before this time; from the page before")
                 .query("limit", "about how many entries, 1 to 500; 50 when absent")
+                .returns(200, TimelinePage.class)
                 .summary("What happened to the files of an application, newest first: releases with the keys that they"
                         + " changed and the rollout, change or decision that brought them; decisions of policies that made"
                         + " none; rollouts that are under way or went back."));
@@ -44,38 +47,31 @@ public final class TimelineRoutes implements Routes {
                         FileRequests.name("application", request.path("app")),
                         request.queryTime("before", Long.MAX_VALUE),
                         limit)
-                .thenApply(page -> {
-                    ObjectNode json = Json.object();
-                    ArrayNode entries = json.putArray("entries");
-                    page.entries().forEach(each -> entries.add(json(each)));
-                    return Reply.json(
-                            200, json.put("before", page.beforeMillis() == 0 ? null : time(page.beforeMillis())));
-                });
+                .thenApply(page -> Reply.json(
+                        200,
+                        new TimelinePage(
+                                page.entries().stream()
+                                        .map(TimelineRoutes::toEntry)
+                                        .toList(),
+                                timeOrNull(page.beforeMillis()))));
     }
 
-    private static ObjectNode json(TimelineEntry entry) {
-        ObjectNode json = Json.object()
-                .put("time", time(entry.atMillis()))
-                .put("cluster", entry.file().cluster())
-                .put("file", entry.file().file())
-                .put("what", entry.what())
-                .put("by", entry.author())
-                .put("text", entry.text());
-        if (entry.number() > 0) json.put("release", entry.number()).put("outcome", entry.outcome());
-        ArrayNode keys = json.putArray("keys");
-        for (KeyDiff.Entry each : entry.keys()) {
-            ObjectNode key = keys.addObject().put("key", each.key());
-            if (each.before() != null) key.put("before", each.before());
-            if (each.after() != null) key.put("after", each.after());
-        }
+    private static TimelinePage.Entry toEntry(TimelineEntry entry) {
         TimelineEntry.Origin by = entry.by();
-        if (by.rollout() > 0) json.put("rollout", by.rollout());
-        if (!by.change().isEmpty()) json.put("change", by.change());
-        if (by.decision() > 0) json.put("policy", by.policy()).put("decision", by.decision());
-        return json;
-    }
-
-    private static String time(long millis) {
-        return Instant.ofEpochMilli(millis).toString();
+        return new TimelinePage.Entry(
+                time(entry.atMillis()),
+                entry.file().cluster(),
+                entry.file().file(),
+                entry.what(),
+                entry.author(),
+                entry.text(),
+                positiveOrNull(entry.number()),
+                entry.number() > 0 ? entry.outcome() : null,
+                FileJson.changedKeys(entry.keys()),
+                new TimelinePage.Origin(
+                        positiveOrNull(by.rollout()),
+                        emptyToNull(by.change()),
+                        by.decision() > 0 ? by.policy() : null,
+                        positiveOrNull(by.decision())));
     }
 }

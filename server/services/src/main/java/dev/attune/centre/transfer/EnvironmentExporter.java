@@ -1,11 +1,10 @@
 package dev.attune.centre.transfer;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Principal;
+import dev.attune.api.transfer.ExportManifest;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileWalker;
-import dev.attune.centre.files.SettingsRoutes;
+import dev.attune.centre.files.SettingsJson;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.release.GrayRule;
@@ -18,7 +17,9 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -76,7 +77,7 @@ public final class EnvironmentExporter {
     private void write(Principal caller, Wish wish, Map<Coordinate, Pointer> all, OutputStream out) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(out)) {
             if (wish.whole)
-                write(zip, SETTINGS, Json.write(said(caller, wish, all)).unsafeArray());
+                write(zip, SETTINGS, Json.write(describe(caller, wish, all)).unsafeArray());
             for (Map.Entry<Coordinate, Pointer> each : all.entrySet()) {
                 Coordinate file = each.getKey();
                 byte[] text = files.read(caller, file, each.getValue().stable(), ReadLevel.STALE)
@@ -97,16 +98,14 @@ public final class EnvironmentExporter {
         zip.closeEntry();
     }
 
-    private ObjectNode said(Principal caller, Wish wish, Map<Coordinate, Pointer> all) {
-        ObjectNode json = Json.object().put("form", 1).put("environment", wish.environment);
+    private ExportManifest describe(Principal caller, Wish wish, Map<Coordinate, Pointer> all) {
         // One application is a part of an environment, whose rules do not come with it.
-        if (wish.application.isEmpty())
-            json.set(
-                    "settings",
-                    SettingsRoutes.json(
-                            settings.environment(caller, wish.environment).join()));
-        ArrayNode described = json.putArray("files");
-        ArrayNode gray = json.putArray("grayRules");
+        var rules = wish.application.isEmpty()
+                ? SettingsJson.toResponse(
+                        settings.environment(caller, wish.environment).join())
+                : null;
+        List<ExportManifest.Entry> described = new ArrayList<>();
+        List<ExportManifest.OmittedRule> gray = new ArrayList<>();
         Map<String, Map<String, FileSettings>> known = new TreeMap<>();
         for (Map.Entry<Coordinate, Pointer> each : all.entrySet()) {
             Coordinate file = each.getKey();
@@ -117,18 +116,10 @@ public final class EnvironmentExporter {
                                             .join()))
                     .remove(file.file());
             if (own != null && !own.equals(FileSettings.NONE))
-                described
-                        .addObject()
-                        .put("application", file.application())
-                        .put("file", file.file())
-                        .setAll(SettingsRoutes.json(own));
+                described.add(new ExportManifest.Entry(file.application(), file.file(), SettingsJson.toResponse(own)));
             for (GrayRule rule : each.getValue().gray())
-                gray.addObject()
-                        .put("application", file.application())
-                        .put("cluster", file.cluster())
-                        .put("file", file.file())
-                        .put("rule", rule.name());
+                gray.add(new ExportManifest.OmittedRule(file.application(), file.cluster(), file.file(), rule.name()));
         }
-        return json;
+        return new ExportManifest(1, wish.environment, rules, described, gray);
     }
 }

@@ -1,20 +1,20 @@
 package dev.attune.centre.transfer;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.transfer.ImportCheckResponse;
+import dev.attune.centre.files.FileJson;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileView;
-import dev.attune.centre.files.SettingsRoutes;
+import dev.attune.centre.files.SettingsJson;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.files.TunedKey;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.settings.FileSettings;
-import dev.attune.http.Json;
 import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -50,27 +50,16 @@ public final class ImportChecker {
         this.settings = settings;
     }
 
-    /**
-     * The body.
-     *
-     * @param from the environment that the texts were exported from; null for this one
-     */
-    public record Body(@Nullable String from, @Nullable List<FileBody> files) {}
-
-    /** One file of the body, its text in Base64. */
-    public record FileBody(
-            @Nullable String application, @Nullable String cluster, @Nullable String file, @Nullable String base64) {}
-
     /** A text that was looked at; the problem is null when it may be released. */
     private record Seen(Coordinate file, Bytes given, Bytes text, @Nullable String problem) {}
 
-    public CompletableFuture<ObjectNode> of(Principal caller, String environment, Body body) {
-        String from = body.from == null ? environment : FileRequests.name("from", body.from);
-        List<FileBody> given = body.files == null ? List.of() : body.files;
+    public CompletableFuture<ImportCheckResponse> of(Principal caller, String environment, ImportCheckRequest body) {
+        String from = body.from() == null ? environment : FileRequests.name("from", body.from());
+        List<ImportCheckRequest.Entry> given = body.files() == null ? List.of() : body.files();
         if (given.size() > FILES_MAX)
             throw FileRequests.invalid("files: " + given.size() + " (expected: <= " + FILES_MAX + ")");
         List<Seen> seen = new ArrayList<>();
-        for (FileBody each : given) {
+        for (ImportCheckRequest.Entry each : given) {
             Coordinate file = FileRequests.checked(() -> coordinate(environment, each));
             caller.require(file, Verb.EDIT);
             seen.add(look(caller, file, from, text(each)));
@@ -78,17 +67,17 @@ public final class ImportChecker {
         return described(caller, environment, seen);
     }
 
-    private static Coordinate coordinate(String environment, FileBody body) {
+    private static Coordinate coordinate(String environment, ImportCheckRequest.Entry body) {
         return new Coordinate(
                 environment,
-                body.application == null ? Names.require("application", "") : body.application,
-                body.cluster == null ? Coordinate.DEFAULT_CLUSTER : body.cluster,
-                body.file == null ? Names.require("file", "") : body.file);
+                body.application() == null ? Names.require("application", "") : body.application(),
+                body.cluster() == null ? Coordinate.DEFAULT_CLUSTER : body.cluster(),
+                body.file() == null ? Names.require("file", "") : body.file());
     }
 
-    private static Bytes text(FileBody body) {
+    private static Bytes text(ImportCheckRequest.Entry body) {
         try {
-            return Bytes.wrap(Base64.getDecoder().decode(body.base64 == null ? "" : body.base64));
+            return Bytes.wrap(Base64.getDecoder().decode(body.base64() == null ? "" : body.base64()));
         } catch (IllegalArgumentException e) {
             throw FileRequests.invalid("base64: not understood (expected: the bytes of the file in Base64)");
         }
@@ -104,42 +93,32 @@ public final class ImportChecker {
         }
     }
 
-    private CompletableFuture<ObjectNode> described(Principal caller, String environment, List<Seen> seen) {
+    private CompletableFuture<ImportCheckResponse> described(Principal caller, String environment, List<Seen> seen) {
         Map<String, CompletableFuture<Map<String, FileSettings>>> said = new TreeMap<>();
-        List<CompletableFuture<ObjectNode>> answers = new ArrayList<>();
+        List<CompletableFuture<ImportCheckResponse.Entry>> answers = new ArrayList<>();
         for (Seen each : seen) {
             CompletableFuture<Map<String, FileSettings>> known = said.computeIfAbsent(
                     each.file.application(), name -> settings.files(caller, environment, name, ReadLevel.LINEARIZABLE));
-            answers.add(compare(caller, each)
-                    .thenCombine(
-                            known,
-                            (json, about) -> json.set(
-                                    "settings",
-                                    SettingsRoutes.json(about.getOrDefault(each.file.file(), FileSettings.NONE)))));
+            answers.add(known.thenCompose(
+                    about -> compare(caller, each, about.getOrDefault(each.file.file(), FileSettings.NONE))));
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(done -> {
-                    ObjectNode json = Json.object();
-                    ArrayNode all = json.putArray("files");
-                    answers.forEach(each -> all.add(each.join()));
-                    return json;
-                });
+                .thenApply(done -> new ImportCheckResponse(
+                        answers.stream().map(CompletableFuture::join).toList()));
     }
 
     /** Compares a text with the current release. A tuned value is no difference while the text has the declared value. */
-    private CompletableFuture<ObjectNode> compare(Principal caller, Seen seen) {
+    private CompletableFuture<ImportCheckResponse.Entry> compare(Principal caller, Seen seen, FileSettings own) {
         return current(caller, seen.file)
                 .thenCompose(now -> files.tunedKeys(caller, seen.file).thenApply(tuned -> {
                     List<TunedKey> kept =
                             seen.problem == null ? TunedKey.unchangedIn(seen.file, seen.text, tuned) : List.of();
-                    if (kept.isEmpty()) return json(caller, seen, now);
-                    Bytes merged = TunedKey.merge(seen.file, seen.text, kept);
-                    ObjectNode json = json(
-                            caller,
-                            new Seen(seen.file, TunedKey.merge(seen.file, seen.given, kept), merged, null),
-                            now);
-                    json.set("tuned", Json.tree(Json.write(kept)));
-                    return json.put("base64", Base64.getEncoder().encodeToString(merged.unsafeArray()));
+                    Seen merged = new Seen(
+                            seen.file,
+                            TunedKey.merge(seen.file, seen.given, kept),
+                            TunedKey.merge(seen.file, seen.text, kept),
+                            seen.problem);
+                    return toEntry(caller, merged, now, kept, own);
                 }));
     }
 
@@ -154,19 +133,28 @@ public final class ImportChecker {
         return none ? CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(failure);
     }
 
-    private ObjectNode json(Principal caller, Seen seen, Optional<FileView> now) {
-        ObjectNode json = Json.object()
-                .put("application", seen.file.application())
-                .put("cluster", seen.file.cluster())
-                .put("file", seen.file.file())
-                .put("base", now.map(each -> each.release().number()).orElse(0L));
-        Bytes current = now.map(each -> each.release().text()).orElse(null);
-        if (current != null && current.equals(seen.given)) return json.put("state", "same");
-        if (seen.problem != null) return json.put("state", "refused").put("problem", seen.problem);
-        if (current != null && isSame(caller, seen, current)) return json.put("state", "same");
-        if (!seen.text.equals(seen.given))
-            json.put("base64", Base64.getEncoder().encodeToString(seen.text.unsafeArray()));
-        return json.put("state", current == null ? "new" : "changed");
+    private ImportCheckResponse.Entry toEntry(
+            Principal caller, Seen seen, Optional<FileView> now, List<TunedKey> kept, FileSettings own) {
+        String state =
+                classify(caller, seen, now.map(each -> each.release().text()).orElse(null));
+        boolean reencrypted = !state.equals("same") && !seen.text.equals(seen.given);
+        return new ImportCheckResponse.Entry(
+                seen.file.application(),
+                seen.file.cluster(),
+                seen.file.file(),
+                now.map(each -> each.release().number()).orElse(0L),
+                reencrypted || !kept.isEmpty() ? Base64.getEncoder().encodeToString(seen.text.unsafeArray()) : null,
+                state,
+                state.equals("refused") ? seen.problem : null,
+                FileJson.tunedValues(kept),
+                SettingsJson.toResponse(own));
+    }
+
+    private String classify(Principal caller, Seen seen, @Nullable Bytes current) {
+        if (current != null && current.equals(seen.given)) return "same";
+        if (seen.problem != null) return "refused";
+        if (current == null) return "new";
+        return isSame(caller, seen, current) ? "same" : "changed";
     }
 
     /** Returns whether only the ciphertexts differ. For a caller without the permission that would confirm a guess. */

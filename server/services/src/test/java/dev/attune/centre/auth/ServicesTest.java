@@ -1,9 +1,11 @@
 package dev.attune.centre.auth;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Role;
 import dev.attune.access.Verb;
+import dev.attune.api.events.Notice;
+import dev.attune.api.notify.ChannelRequest;
+import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.audit.AuditLog;
 import dev.attune.centre.audit.AuditTrail;
@@ -46,9 +48,7 @@ import dev.attune.centre.subscribe.SharedSubscriptions;
 import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.timeline.TimelineService;
 import dev.attune.centre.transfer.EnvironmentExporter;
-import dev.attune.centre.transfer.ImportChecker;
 import dev.attune.config.audit.AuditSettings;
-import dev.attune.config.notify.NotificationApi;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
@@ -154,7 +154,7 @@ final class ServicesTest {
         NotificationSender sender = new NotificationSender(Secrets.none(), Clock.systemUTC(), Duration.ofSeconds(10));
         NotificationService service =
                 new NotificationService(new KeyspaceClient(store), Secrets.none(), sender, Clock.systemUTC());
-        NotificationApi.ChannelRequest empty = new NotificationApi.ChannelRequest(null, null, null, null, null);
+        ChannelRequest empty = new ChannelRequest(null, null, null, null, null);
         Set<Verb> admin = Set.of(Verb.ADMIN);
         matrix.row("NotificationService.listDestinations/1", Permission.ADMIN, service::listDestinations);
         matrix.row("NotificationService.allow/2", Permission.ADMIN, by -> service.allow(by, List.of("a.example")));
@@ -225,7 +225,7 @@ final class ServicesTest {
 
     private static final class Unheard implements Notices.Listener {
         @Override
-        public boolean changed(long revision, Set<ObjectNode> notices) {
+        public boolean changed(long revision, Set<Notice> notices) {
             return true;
         }
 
@@ -329,7 +329,7 @@ final class ServicesTest {
         FileSearch.Wish sought =
                 new FileSearch.Wish("a", Optional.of("prod"), Optional.empty(), Optional.empty(), Optional.empty());
         EnvironmentExporter.Wish exported = new EnvironmentExporter.Wish("prod", Optional.empty(), false);
-        ImportChecker.Body body = new ImportChecker.Body(null, List.of());
+        ImportCheckRequest body = new ImportCheckRequest(null, List.of());
         matrix.row("BulkFileService.search/2", Permission.KNOWN, by -> estate.search(by, sought));
         matrix.row("BulkFileService.export/2", Set.of(Verb.READ), by -> estate.export(by, exported));
         matrix.row("BulkFileService.checkImport/3", Set.of(Verb.EDIT), by -> estate.checkImport(by, "prod", body));

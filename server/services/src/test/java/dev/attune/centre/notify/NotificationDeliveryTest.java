@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.access.Principal;
+import dev.attune.api.notify.ChannelRequest;
+import dev.attune.api.notify.DeliveryResponse;
 import dev.attune.centre.auth.Callers;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -20,8 +22,6 @@ import dev.attune.centre.notify.event.TuningAlert;
 import dev.attune.centre.secrets.SecretKeys;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.instance.InstanceRecord;
-import dev.attune.config.notify.NotificationApi.ChannelRequest;
-import dev.attune.config.notify.NotificationApi.DeliveryResponse;
 import dev.attune.harness.rest.RecordingReceiver;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;

@@ -35,12 +35,15 @@ class ModulesTest {
             entry("consensus.raft", Set.of("model", "consensus", "storage", "transport")),
             entry("consensus.paxos", Set.of("model", "consensus", "storage", "transport")),
             entry("access", Set.of("model")),
-            entry("http", Set.of("model", "access")),
+            entry("api", Set.of()),
+            entry("http", Set.of("model", "api", "access")),
             entry("config", Set.of("model")),
             entry("rollout", Set.of("model")),
             entry("tuning", Set.of("model")),
             entry("client", Set.of("model")),
-            entry("centre", Set.of("model", "access", "http", "store", "consensus", "config", "rollout", "tuning")),
+            entry(
+                    "centre",
+                    Set.of("model", "api", "access", "http", "store", "consensus", "config", "rollout", "tuning")),
             entry(
                     "autopilot",
                     Set.of(
@@ -50,6 +53,7 @@ class ModulesTest {
                             "config",
                             "rollout",
                             "tuning",
+                            "api",
                             "access",
                             "http",
                             "centre",
@@ -67,15 +71,16 @@ class ModulesTest {
                             "config",
                             "rollout",
                             "tuning",
+                            "api",
                             "access",
                             "http",
                             "centre",
                             "autopilot")),
             entry("console", Set.of("http")),
-            entry("facades", Set.of("model", "store", "config", "access", "http", "centre")),
+            entry("facades", Set.of("model", "store", "config", "api", "access", "http", "centre")),
             entry("simulator", Set.of("model", "store", "consensus", "consensus.paxos", "config", "rollout", "client")),
             entry("spring", Set.of("model", "client")),
-            entry("cli", Set.of("model", "client", "config")));
+            entry("cli", Set.of("model", "api", "client", "config")));
 
     /** The longest prefix first. */
     private static final List<String> MODULES = List.of(
@@ -90,6 +95,7 @@ class ModulesTest {
             "rollout",
             "tuning",
             "client",
+            "api",
             "access",
             "http",
             "centre",

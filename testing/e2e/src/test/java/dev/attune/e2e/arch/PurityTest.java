@@ -30,6 +30,7 @@ class PurityTest {
         "dev.attune.model..",
         "dev.attune.store..",
         "dev.attune.access..",
+        "dev.attune.api..",
         "dev.attune.config..",
         "dev.attune.rollout..",
         "dev.attune.client.rollout..",

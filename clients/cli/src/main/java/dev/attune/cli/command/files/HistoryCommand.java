@@ -1,13 +1,16 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.ReleaseInfo;
+import dev.attune.api.files.ReleaseList;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,20 +36,20 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode history = new FileApi(context.client()).history(argument.file(), limit);
-        context.answer(history, () -> {
+        context.answer(new FileApi(context.client()).history(argument.file(), limit), history -> {
             var table = Table.of("RELEASE", "STATE", "KIND", "REVISION", "AUTHOR", "TIME", "SHA-256", "MESSAGE");
-            for (JsonNode release : history.path("releases")) {
-                String sha256 = release.path("sha256").asText();
+            for (ReleaseList.Entry entry : history.releases()) {
+                ReleaseInfo release = entry.info();
                 table.row(
-                        FileApi.release(release),
-                        state(release, history.path("current").asLong()),
-                        release.path("kind").asText().toLowerCase(Locale.ROOT),
-                        release.path("revision").asLong(),
-                        release.path("author").asText(),
-                        TimeFormatter.show(release.path("time").asText()),
-                        sha256.substring(0, Math.min(12, sha256.length())),
-                        release.path("message").asText());
+                        release.release(),
+                        state(entry, history.current()),
+                        release.kind().toLowerCase(Locale.ROOT),
+                        release.revision(),
+                        release.author(),
+                        TimeFormatter.show(release.time()),
+                        release.sha256()
+                                .substring(0, Math.min(12, release.sha256().length())),
+                        release.message());
             }
             return context.show(table);
         });
@@ -54,12 +57,10 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     /** Who has it: everybody, the instances of a gray rule, or nobody. */
-    private static String state(JsonNode release, long current) {
-        if (FileApi.release(release) == current) return "current";
-        String rule = release.path("rule").asText();
-        if (!rule.isEmpty()) return "gray " + rule;
-        String outcome = release.path("outcome").asText();
-        if (outcome.equals("released")) return "";
-        return release.path("gray").asBoolean() ? "gray (ended)" : outcome;
+    private static String state(ReleaseList.Entry entry, @Nullable Long current) {
+        if (current != null && entry.info().release() == current) return "current";
+        if (entry.rule() != null) return "gray " + entry.rule();
+        if ("released".equals(entry.outcome())) return "";
+        return entry.gray() ? "gray (ended)" : Objects.requireNonNullElse(entry.outcome(), "");
     }
 }

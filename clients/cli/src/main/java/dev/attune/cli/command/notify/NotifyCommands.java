@@ -1,5 +1,12 @@
 package dev.attune.cli.command.notify;
 
+import dev.attune.api.notify.ChannelListResponse;
+import dev.attune.api.notify.ChannelRequest;
+import dev.attune.api.notify.ChannelResponse;
+import dev.attune.api.notify.DeliveryListResponse;
+import dev.attune.api.notify.DeliveryResponse;
+import dev.attune.api.notify.Destinations;
+import dev.attune.api.notify.SavedChannelResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
@@ -7,13 +14,6 @@ import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
-import dev.attune.config.notify.NotificationApi.ChannelListResponse;
-import dev.attune.config.notify.NotificationApi.ChannelRequest;
-import dev.attune.config.notify.NotificationApi.ChannelResponse;
-import dev.attune.config.notify.NotificationApi.DeliveryListResponse;
-import dev.attune.config.notify.NotificationApi.DeliveryResponse;
-import dev.attune.config.notify.NotificationApi.Destinations;
-import dev.attune.config.notify.NotificationApi.SavedChannelResponse;
 import dev.attune.config.record.Records;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.Connection;
 import dev.attune.cli.api.ConnectionSettings;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.OutputFormat;
 import dev.attune.cli.output.SafeText;
@@ -12,6 +13,7 @@ import dev.attune.cli.output.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -61,5 +63,10 @@ public record CommandContext(
         String shown = SafeText.of(text.get());
         terminal.out().print(shown.isEmpty() || shown.endsWith("\n") ? shown : shown + "\n");
         terminal.out().flush();
+    }
+
+    /** Prints a response: unchanged with {@code -o json}, otherwise as the text made from its record. */
+    public <T extends Record> void answer(ApiResponse<T> response, Function<T, String> text) {
+        answer(response.json(), () -> text.apply(response.body()));
     }
 }

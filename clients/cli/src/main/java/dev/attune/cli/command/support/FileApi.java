@@ -1,8 +1,10 @@
 package dev.attune.cli.command.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.ReleaseList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -60,8 +62,8 @@ public final class FileApi {
         return client.get(cluster == null ? path : path + "?cluster=" + ApiRequest.encode(cluster));
     }
 
-    public JsonNode history(Coordinate file, int limit) {
-        return client.get(FileAddress.path(file, "/releases") + "&limit=" + limit);
+    public ApiResponse<ReleaseList> history(Coordinate file, int limit) {
+        return client.get(FileAddress.path(file, "/releases") + "&limit=" + limit, ReleaseList.class);
     }
 
     public JsonNode rollback(Coordinate file, long release, String message) {

@@ -1,0 +1,15 @@
+package dev.attune.cli.output;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/**
+ * A JSON response and the record that describes it.
+ *
+ * @param json the document as received, including fields of a newer server; {@code -o json} prints this
+ */
+public record ApiResponse<T extends Record>(JsonNode json, Class<T> type) {
+    /** Converts the document to its record. */
+    public T body() {
+        return CliJson.read(json, type);
+    }
+}

@@ -1,0 +1,12 @@
+package dev.attune.api.access;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** All groups. */
+public record GroupList(List<Entry> groups) {
+    /** A group and its grants. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Entry(String name, @Nullable List<KeyGrantInfo> keys, List<GrantInfo> grants) {}
+}

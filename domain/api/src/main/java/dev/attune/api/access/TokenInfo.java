@@ -1,0 +1,17 @@
+package dev.attune.api.access;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A token without its secret. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record TokenInfo(
+        String id,
+        String name,
+        String role,
+        String created,
+        @Nullable String expires,
+        @Nullable List<KeyGrantInfo> keys,
+        @Nullable List<GrantInfo> grants,
+        @Nullable List<String> groups) {}

@@ -1,0 +1,21 @@
+package dev.attune.api.audit;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A page of audit records, newest first. */
+public record AuditPage(
+        List<Entry> records,
+        @JsonPropertyDescription("The start of the next page; null on the last page.") @Nullable Long before) {
+    /** An audit record. */
+    public record Entry(
+            long number,
+            long revision,
+            String time,
+            String who,
+            String action,
+            String target,
+            String detail,
+            String hash) {}
+}

@@ -1,0 +1,31 @@
+package dev.attune.api.changes;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A change. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ChangeInfo(
+        String id,
+        String state,
+        String author,
+        String message,
+        String created,
+        List<String> approvers,
+        @Nullable String due,
+        @Nullable String note,
+        List<Edit> edits,
+        @JsonPropertyDescription("Present when one change is read.") @Nullable String digest) {
+    /** The edit of one file. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Edit(
+            String application,
+            String cluster,
+            String file,
+            boolean delete,
+            long base,
+            @Nullable Long release,
+            @JsonPropertyDescription("Present when one change is read.") @Nullable String text) {}
+}

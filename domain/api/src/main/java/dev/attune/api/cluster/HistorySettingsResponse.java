@@ -1,0 +1,4 @@
+package dev.attune.api.cluster;
+
+/** The retention of old key values. */
+public record HistorySettingsResponse(long keepMinutes, long keepRevisions) {}

@@ -1,0 +1,5 @@
+/** The server cluster and its members. */
+@NullMarked
+package dev.attune.api.cluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package dev.attune.api.files;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The effect that releasing a content would have. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record CheckResponse(
+        @JsonUnwrapped Validity validity,
+        long current,
+        int approvals,
+        List<DiffResponse.Key> keys,
+        @JsonPropertyDescription("The changed keys that somebody else changed since the base.")
+                List<DiffResponse.Key> overwrites,
+        List<String> unresolved,
+        @Nullable Freeze freeze,
+        @Nullable Policy policy,
+        @JsonPropertyDescription("The rollout that is changing the file.") @Nullable Long rollout,
+        int instances) {
+    /** Whether the content would be accepted. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Validity(boolean valid, @Nullable Violation problem) {}
+
+    /** The reason for a refusal. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Violation(String detail, @Nullable Integer line, @Nullable Integer column) {}
+
+    /** The active freeze window. */
+    public record Freeze(String until, String reason) {}
+
+    /** The rollout policy that applies. */
+    public record Policy(String name, String key, List<Stage> stages) {}
+
+    /** The size of a rollout stage. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Stage(@Nullable Integer count, @Nullable Double percent) {}
+}

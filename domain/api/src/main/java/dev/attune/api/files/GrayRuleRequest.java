@@ -1,0 +1,17 @@
+package dev.attune.api.files;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Creates or replaces a canary rule. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record GrayRuleRequest(
+        @JsonPropertyDescription("If absent, only the audience changes.") @Nullable String text,
+        @Nullable List<String> applications,
+        @JsonPropertyDescription("IP addresses or networks, such as 10.0.0.0/8.") @Nullable List<String> addresses,
+        @Nullable Map<String, String> labels,
+        @Nullable Double percent,
+        @Nullable Integer position) {}

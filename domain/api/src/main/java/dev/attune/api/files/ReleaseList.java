@@ -1,0 +1,22 @@
+package dev.attune.api.files;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A page of a file's releases, newest first. */
+public record ReleaseList(
+        long revision,
+        @JsonPropertyDescription("Null if the file is deleted.") @Nullable Long current,
+        List<Entry> releases,
+        @JsonPropertyDescription("The start of the next page; null on the last page.") @Nullable Long before) {
+    /** A release and its state. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Entry(
+            @JsonUnwrapped ReleaseInfo info,
+            boolean gray,
+            @JsonPropertyDescription("Whether the release ever became current.") @Nullable String outcome,
+            @JsonPropertyDescription("The canary rule that serves this release.") @Nullable String rule) {}
+}

@@ -1,0 +1,6 @@
+package dev.attune.api.instances;
+
+import java.util.List;
+
+/** The instances of an application. */
+public record InstanceList(List<InstanceStatus> instances) {}

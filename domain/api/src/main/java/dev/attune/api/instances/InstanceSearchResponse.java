@@ -1,0 +1,15 @@
+package dev.attune.api.instances;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A page of an environment's instances. */
+public record InstanceSearchResponse(
+        int count,
+        List<Count> counts,
+        List<InstanceStatus> instances,
+        @JsonPropertyDescription("The start of the next page; null on the last page.") @Nullable String after) {
+    /** The number of instances that have a release in one state. */
+    public record Count(String application, String file, long release, String state, int instances) {}
+}

@@ -1,0 +1,17 @@
+package dev.attune.api.instances;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+
+/** The outcome of a release on the connected instances. */
+public record OutcomeResponse(
+        long release,
+        int instances,
+        int applied,
+        int rejected,
+        List<String> reasons,
+        @JsonPropertyDescription("The instances that report no key statuses.") int keysUnknown,
+        List<Key> keys) {
+    /** The number of instances on which a key has one effect. */
+    public record Key(String key, String effect, int instances, String detail) {}
+}

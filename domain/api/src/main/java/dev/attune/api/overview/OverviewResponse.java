@@ -1,0 +1,27 @@
+package dev.attune.api.overview;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.rollouts.RolloutInfo;
+import java.util.List;
+
+/** Everything that is in progress or waits for a person. */
+public record OverviewResponse(
+        @JsonPropertyDescription("healthy, alarms or no-leader") String cluster,
+        List<Environment> environments,
+        List<RolloutInfo> rollouts,
+        List<OpenChange> changes,
+        List<Object> policies,
+        List<RejectedRelease> rejections,
+        List<RolloutInfo> latest) {
+    /** An environment. */
+    public record Environment(String name, int approvals, List<String> applications) {}
+
+    /** A change that waits for approval or release. */
+    public record OpenChange(@JsonUnwrapped ChangeInfo info, String environment) {}
+
+    /** A release that instances have rejected. */
+    public record RejectedRelease(
+            String environment, String application, String file, long release, int instances, String reason) {}
+}

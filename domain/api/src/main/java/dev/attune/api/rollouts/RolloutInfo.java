@@ -1,0 +1,40 @@
+package dev.attune.api.rollouts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A rollout. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RolloutInfo(
+        long number,
+        String environment,
+        @JsonUnwrapped Progress progress,
+        String author,
+        String message,
+        int targets,
+        String created,
+        @JsonPropertyDescription("The start of the current phase.") String moved,
+        @Nullable String change,
+        @JsonUnwrapped Plan plan) {
+    /** The position of a rollout. */
+    public record Progress(String phase, long step, int stage, boolean paused, boolean ended, String reason) {}
+
+    /** The strategy and the files. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Plan(
+            String strategy,
+            @Nullable Double quorumPercent,
+            @Nullable String onInconclusive,
+            @Nullable List<Stage> stages,
+            List<Move> files) {}
+
+    /** A stage of a progressive rollout. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Stage(@Nullable Integer count, @Nullable Double percent, double seconds, boolean judged) {}
+
+    /** The old and the new release of a file. */
+    public record Move(String application, String cluster, String file, long before, long after) {}
+}

@@ -1,0 +1,21 @@
+package dev.attune.api.rollouts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A rollout and a summary of its instances. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RolloutResponse(
+        @JsonUnwrapped RolloutInfo info,
+        @JsonPropertyDescription(
+                        "The number of instances in each state. Absent when a rollout is started without wait.")
+                @Nullable Map<String, Integer> states,
+        @Nullable NotInEffect notInEffect,
+        @Nullable List<StageAssessment> judged) {
+    /** The instances that applied the release but still use an old value. */
+    public record NotInEffect(int instances, String example) {}
+}

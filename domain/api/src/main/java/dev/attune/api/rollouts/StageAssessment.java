@@ -1,0 +1,37 @@
+package dev.attune.api.rollouts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The result of the metric checks in one stage. It is stored in this form. */
+public record StageAssessment(
+        long step,
+        int stage,
+        String judgement,
+        String reason,
+        String at,
+        String changed,
+        List<Application> applications) {
+    /** The result for one application. */
+    public record Application(
+            String application,
+            String verdict,
+            String reason,
+            List<String> canaries,
+            List<String> baseline,
+            List<Check> guards) {}
+
+    /** The result of one metric check. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Check(
+            String guard,
+            String verdict,
+            int points,
+            String reason,
+            @Nullable Double change,
+            @Nullable Double lower,
+            @Nullable Double upper,
+            @Nullable Double evidence,
+            @Nullable Double margin) {}
+}

@@ -1,0 +1,57 @@
+package dev.attune.api.rollouts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Starts a rollout. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record StartRolloutRequest(
+        @Nullable String message,
+        @Nullable List<Edit> files,
+        @JsonPropertyDescription(
+                        "atomic, progressive, immediate or policy. The default is the rollout policy of a changed key, or else atomic.")
+                @Nullable String strategy,
+        @Nullable Integer quorumPercent,
+        @Nullable Deadlines seconds,
+        @Nullable List<Stage> stages,
+        @Nullable Tolerance tolerance,
+        @Nullable String webhook,
+        @JsonPropertyDescription("If another rollout changes a file: refuse (default), queue or override.") @Nullable String taken,
+        @JsonPropertyDescription("The metric checks of a progressive rollout, written as in a policy.") @Nullable String guards) {
+    /** The edit of one file, with exactly one of text, set, release and delete. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Edit(
+            @Nullable String application,
+            @Nullable String cluster,
+            @Nullable String file,
+            @Nullable String text,
+            @JsonPropertyDescription("The keys to change.") @Nullable Map<String, String> set,
+            @JsonPropertyDescription("The release to roll back to.") @Nullable Long release,
+            @Nullable Boolean delete,
+            @Nullable Long base) {}
+
+    /** The deadlines in seconds. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Deadlines(
+            @Nullable Double prepare,
+            @Nullable Double stage,
+            @Nullable Double apply,
+            @Nullable Double undo,
+            @Nullable Double lost,
+            @Nullable Double verdict) {}
+
+    /** A stage of a progressive rollout. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Stage(
+            @Nullable Integer count, @Nullable Double percent, @Nullable Double seconds, @Nullable Boolean judged) {}
+
+    /** The failures that a progressive rollout tolerates. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Tolerance(
+            @Nullable Integer lost,
+            @Nullable Integer refused,
+            @JsonPropertyDescription("hold (default) or revert") @Nullable String inconclusive) {}
+}

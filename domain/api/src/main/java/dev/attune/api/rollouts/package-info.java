@@ -1,0 +1,5 @@
+/** Rollouts. */
+@NullMarked
+package dev.attune.api.rollouts;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,25 @@
+package dev.attune.api.settings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces an environment's settings. An absent field gets its default. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record EnvironmentSettingsRequest(
+        @Nullable Integer approvals,
+        @Nullable List<Freeze> freezes,
+        @Nullable Integer keepReleases,
+        @Nullable Integer keepDays,
+        @Nullable Tuning tuning) {
+    /** A freeze window. Both times are required. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Freeze(@Nullable String from, @Nullable String to, @Nullable String reason) {}
+
+    /** The tuning budgets. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Tuning(
+            @Nullable Integer changesPerHour,
+            @Nullable Integer applicationChangesPerHour,
+            @Nullable Integer changesInProgress) {}
+}

@@ -1,0 +1,21 @@
+package dev.attune.api.settings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An environment's settings. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record EnvironmentSettingsResponse(
+        int approvals,
+        List<Freeze> freezes,
+        int keepReleases,
+        int keepDays,
+        @JsonPropertyDescription("Absent while all budgets have their defaults.") @Nullable Tuning tuning) {
+    /** A freeze window. */
+    public record Freeze(String from, String to, String reason) {}
+
+    /** The tuning budgets. */
+    public record Tuning(int changesPerHour, int applicationChangesPerHour, int changesInProgress) {}
+}

@@ -1,0 +1,45 @@
+package dev.attune.http;
+
+/** The headers that a route can declare for the OpenAPI document. */
+public enum ApiHeader {
+    IF_MATCH("If-Match", true, "Proceeds only if the current ETag is one of these."),
+    IF_NONE_MATCH("If-None-Match", true, "Proceeds only if the current ETag is none of these; * matches any."),
+    REQUEST_ID(RequestIdHeader.NAME, true, "Makes a retry idempotent: <hexadecimal client id>-<sequence>."),
+    LAST_EVENT_ID("Last-Event-ID", true, "Resumes the stream after this event."),
+    ENVIRONMENT("Attune-Environment", true, "The environment of the sender."),
+    CONTENT_ENCODING("Content-Encoding", true, "gzip for a compressed body."),
+    REVISION(Reply.REVISION_HEADER, false, "The revision that was read or written."),
+    ETAG("ETag", false, "The value for If-Match and If-None-Match."),
+    RELEASE("Attune-Release", false, "The number of the release."),
+    RELEASE_KIND("Attune-Release-Kind", false, "The kind of the release."),
+    SHA256("Attune-Sha256", false, "The SHA-256 digest of the content."),
+    VERSION("Attune-Version", false, "The number of writes to the key since it was created."),
+    FILES("Attune-Files", false, "The number of files in the archive."),
+    CONTENT_DISPOSITION("Content-Disposition", false, "The suggested file name."),
+    SET_COOKIE("Set-Cookie", false, "Sets or removes the session cookie."),
+    RETRY_AFTER("Retry-After", false, "The seconds to wait before a retry."),
+    WWW_AUTHENTICATE("WWW-Authenticate", false, "The authentication scheme, with status 401.");
+
+    private final String fieldName;
+    private final boolean inRequest;
+    private final String description;
+
+    ApiHeader(String fieldName, boolean inRequest, String description) {
+        this.fieldName = fieldName;
+        this.inRequest = inRequest;
+        this.description = description;
+    }
+
+    public String fieldName() {
+        return fieldName;
+    }
+
+    /** Returns true for a request header and false for a response header. */
+    public boolean inRequest() {
+        return inRequest;
+    }
+
+    public String description() {
+        return description;
+    }
+}

@@ -47,7 +47,7 @@ public final class ConfigCodec {
             for (int i = 0; i < fileCount; i++) files.add(readFile(in));
             int removedCount = in.count(2);
             List<String> removed = new ArrayList<>(removedCount);
-            for (int i = 0; i < removedCount; i++) removed.add(Names.require("removed", in.text()));
+            for (int i = 0; i < removedCount; i++) removed.add(Names.requireFile("removed", in.text()));
             if (in.remaining() > 0) files.replaceAll(file -> readLayers(in, file));
             return new ConfigUpdate(revision, complete, files, removed);
         });

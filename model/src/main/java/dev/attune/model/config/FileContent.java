@@ -32,7 +32,7 @@ public record FileContent(
         @Nullable Map<String, String> keys,
         List<FileLayer> layers) {
     public FileContent {
-        Names.require("file", file);
+        Names.requireFile("file", file);
         Names.require("cluster", cluster);
         if (release < 1) throw new IllegalArgumentException("release: " + release + " (expected: >= 1)");
         if (revision < 1) throw new IllegalArgumentException("revision: " + revision + " (expected: >= 1)");

@@ -334,7 +334,7 @@ public sealed interface ClientFrame {
         }
 
         public FileState {
-            dev.attune.model.config.Names.require("file", file);
+            dev.attune.model.config.Names.requireFile("file", file);
             if (release < 1) throw new IllegalArgumentException("release: " + release + " (expected: >= 1)");
             if (reason.length() > REASON_MAX) reason = reason.substring(0, REASON_MAX);
         }

@@ -1,6 +1,7 @@
 package dev.attune.facades;
 
 import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.format.Document;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
@@ -21,6 +22,6 @@ public final class ServedText {
         if (content.layers().isEmpty()) return TextFile.shown(text);
         FileLayer own = content.layers().get(0);
         if (own.replaced().isEmpty()) return TextFile.shown(text);
-        return TextFile.shown(KeyEdits.mapped(content.file(), text, (key, value) -> own.filled(value)));
+        return TextFile.shown(KeyEdits.mapped(Document.of(own), (key, value) -> own.filled(value)));
     }
 }

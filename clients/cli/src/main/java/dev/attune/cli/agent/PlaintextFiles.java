@@ -2,6 +2,7 @@ package dev.attune.cli.agent;
 
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -33,9 +34,9 @@ final class PlaintextFiles {
         if (SecretSyntax.findEncrypted(TextFile.shown(file.text())).isEmpty()) return file.text();
         if (file.keys() == null || file.layers().isEmpty()) throw notDecrypted(file.file());
         Map<String, String> plaintexts = file.layers().get(0).replaced();
-        return KeyEdits.mapped(file.file(), file.text(), (key, value) -> SecretSyntax.ENCRYPTED
-                .matcher(value)
-                .replaceAll(encrypted -> {
+        return KeyEdits.mapped(
+                Document.of(file.layers().get(0)),
+                (key, value) -> SecretSyntax.ENCRYPTED.matcher(value).replaceAll(encrypted -> {
                     String escaped = plaintexts.get(encrypted.group());
                     if (escaped == null) throw notDecrypted(key + " in " + file.file());
                     return Matcher.quoteReplacement(escaped.replace("$${", "${"));

@@ -53,7 +53,10 @@ public enum KeyValueSource {
 
     private Document document(String text) {
         try {
-            return Document.read("source." + name().toLowerCase(Locale.ROOT), Bytes.utf8(text));
+            Document document = Document.read("source." + name().toLowerCase(Locale.ROOT), Bytes.utf8(text));
+            if (this != PROPERTIES && !document.tree().isContainerNode())
+                throw new IllegalArgumentException("a value without a key (expected: keys and values)");
+            return document;
         } catch (InvalidDocumentException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -2,6 +2,7 @@ package dev.attune.spring.source;
 
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
+import dev.attune.model.config.Names;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,7 +61,8 @@ final class LoggingConfigListener implements ApplicationListener<ApplicationEnvi
             Path directory = Files.createTempDirectory("attune-logging");
             directory.toFile().deleteOnExit();
             Path file = Files.write(
-                    directory.resolve(content.file()), content.text().toArray());
+                    directory.resolve(Names.toSegment(content.file())),
+                    content.text().toArray());
             file.toFile().deleteOnExit();
             return file.toUri().toString();
         } catch (IOException e) {

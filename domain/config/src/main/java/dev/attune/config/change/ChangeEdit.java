@@ -12,7 +12,7 @@ public record ChangeEdit(String application, String cluster, String file, boolea
     public ChangeEdit {
         Names.require("application", application);
         Names.require("cluster", cluster);
-        Names.require("file", file);
+        Names.requireFile("file", file);
         if (base < 0) throw new IllegalArgumentException("base: " + base + " (expected: >= 0)");
         if (delete && base == 0) throw new IllegalArgumentException("base: 0 (expected: the release to delete)");
     }

@@ -37,7 +37,12 @@ public final class KeyEdits {
      *     element that is not there); {@code INVALID_ARGUMENT} when the text is not valid or has no keys
      */
     public static Bytes set(String file, Bytes text, String key, String value) {
-        Document document = read(file, text);
+        return set(Document.stored(file, text), key, value);
+    }
+
+    /** Sets a key of a parsed file. */
+    public static Bytes set(Document document, String key, String value) {
+        read(document);
         return set(document, holder(document.documents(), key), key, value).bytes();
     }
 
@@ -47,12 +52,18 @@ public final class KeyEdits {
      * @throws AttuneException {@code NOT_FOUND} when there is no such key, and as {@link #set} does
      */
     public static Bytes remove(String file, Bytes text, String key) {
-        Document document = read(file, text);
+        return remove(Document.stored(file, text), key);
+    }
+
+    /** Removes a key of a parsed file. */
+    public static Bytes remove(Document given, String key) {
+        Document document = read(given);
+        String file = given.file();
         boolean found = false;
         while (true) {
             List<Part> parts = document.documents();
             int index = holder(parts, key);
-            String name = name(file, parts.get(index), key);
+            String name = name(document, parts.get(index), key);
             boolean counts = parts.get(index).isForAll() || parts.stream().noneMatch(Part::isForAll);
             if (name == null || !counts) break;
             Map<String, String> wanted = new LinkedHashMap<>(parts.get(index).keys());
@@ -70,8 +81,8 @@ public final class KeyEdits {
      *
      * @throws AttuneException {@code FAILED_PRECONDITION} when a value cannot be replaced
      */
-    public static Bytes mapped(String file, Bytes text, BinaryOperator<String> change) {
-        Document document = Document.stored(file, text);
+    public static Bytes mapped(Document given, BinaryOperator<String> change) {
+        Document document = given;
         List<Part> original = document.documents();
         for (int i = 0; i < original.size(); i++)
             for (Map.Entry<String, String> each : original.get(i).keys().entrySet()) {
@@ -105,7 +116,7 @@ public final class KeyEdits {
             if (!read.text().contains(literal)) continue;
             try {
                 Bytes bytes = read.encoded(read.text().replace(literal, Splice.quoted(value)));
-                Document changed = Document.stored(document.file(), bytes);
+                Document changed = document.withContent(bytes);
                 if (keys(changed.documents()).equals(expected)) return Optional.of(changed);
             } catch (InvalidDocumentException e) {
                 // The match was not a whole literal. Another spelling may be.
@@ -115,14 +126,14 @@ public final class KeyEdits {
     }
 
     /** Returns the value that {@link #set} would replace; empty for a new key. */
-    public static Optional<String> get(String file, Bytes text, String key) {
-        List<Part> parts = read(file, text).documents();
+    public static Optional<String> get(Document document, String key) {
+        List<Part> parts = read(document).documents();
         Part part = parts.get(holder(parts, key));
-        return Optional.ofNullable(name(file, part, key)).map(part.keys()::get);
+        return Optional.ofNullable(name(document, part, key)).map(part.keys()::get);
     }
 
-    private static Document read(String file, Bytes text) {
-        Document document = Document.stored(file, text);
+    private static Document read(Document document) {
+        String file = document.file();
         if (document.keys() == null)
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
@@ -150,9 +161,9 @@ public final class KeyEdits {
     }
 
     /** What the document calls the key; null when it has none. Numbers and names in brackets also have a dotted form. */
-    private static @Nullable String name(String file, Part part, String key) {
+    private static @Nullable String name(Document document, Part part, String key) {
         if (part.keys().containsKey(key)) return key;
-        if (Format.of(file) == Format.PROPERTIES) return null;
+        if (document.format() == Format.PROPERTIES) return null;
         return part.keys().keySet().stream()
                 .filter(each -> isSame(each, key))
                 .findFirst()
@@ -161,7 +172,7 @@ public final class KeyEdits {
 
     private static Document set(Document document, int index, String key, String value) {
         Part part = document.documents().get(index);
-        String known = name(document.file(), part, key);
+        String known = name(document, part, key);
         String name = known == null ? key : known;
         if (value.equals(part.keys().get(name))) return document;
         Map<String, String> wanted = new LinkedHashMap<>(part.keys());
@@ -183,14 +194,14 @@ public final class KeyEdits {
         String lineEnd = read.lineEnd();
         String other = text.replace(lineEnd, "");
         boolean alike = other.indexOf('\n') < 0 && other.indexOf('\r') < 0;
-        String changed = rewrite.apply(editor(document.file()), alike ? old.replace(lineEnd, "\n") : old);
+        String changed = rewrite.apply(editor(document), alike ? old.replace(lineEnd, "\n") : old);
         if (alike) changed = changed.replace("\n", lineEnd);
         Bytes bytes = read.encoded(text.substring(0, part.start()) + changed + text.substring(part.end()));
         List<Map<String, String>> expected = keys(document.documents());
         expected.set(index, wanted);
         expected.removeIf(Map::isEmpty);
         try {
-            Document made = Document.stored(document.file(), bytes);
+            Document made = document.withContent(bytes);
             List<Map<String, String>> now = keys(made.documents());
             now.removeIf(Map::isEmpty);
             if (now.equals(expected)) return made;
@@ -206,14 +217,14 @@ public final class KeyEdits {
         return keys;
     }
 
-    private static KeyEditor editor(String file) {
-        return switch (Format.of(file)) {
+    private static KeyEditor editor(Document document) {
+        return switch (document.format()) {
             case PROPERTIES -> new PropertiesEditor();
             case YAML -> new YamlEditor();
             case JSON -> new JsonEditor();
             case TOML -> new TomlEditor();
             case XML -> new XmlEditor();
-            case TEXT -> throw new IllegalStateException("text has no keys");
+            case TEXT, BINARY -> throw new IllegalStateException("text has no keys");
         };
     }
 

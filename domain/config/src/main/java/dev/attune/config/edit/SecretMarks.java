@@ -47,7 +47,19 @@ public final class SecretMarks {
      * @throws InvalidDocumentException when the content is not valid, or a mark is in a position that cannot be encrypted
      */
     public static Document encrypt(String file, Bytes content, UnaryOperator<String> encrypt) {
-        Document document = encryptMarked(file, content, encrypt);
+        return encrypt(file, Format.of(file), content, encrypt);
+    }
+
+    /** Parses and encrypts a new content in a declared format. */
+    public static Document encrypt(String file, Format format, Bytes content, UnaryOperator<String> encrypt) {
+        if (format == Format.BINARY && isSecret(TextFile.shown(content)))
+            throw new InvalidDocumentException(
+                    0,
+                    0,
+                    "a binary file cannot hold secrets (expected: no " + MARK
+                            + " mark and no encrypted value, or the format text)");
+        if (format == Format.BINARY) return Document.read(file, format, content);
+        Document document = encryptMarked(file, format, content, encrypt);
         Matcher misspelled = OTHER_CASE.matcher(document.text());
         if (misspelled.find())
             throw TextPosition.of(document.text(), misspelled.start())
@@ -57,26 +69,45 @@ public final class SecretMarks {
         return document;
     }
 
-    private static Document encryptMarked(String file, Bytes content, UnaryOperator<String> encrypt) {
-        TextFile decoded = Documents.read(content);
+    private static TextFile decode(String file, Bytes content) {
+        try {
+            return Documents.read(content);
+        } catch (InvalidDocumentException e) {
+            throw suggestFormat(e, file, Format.BINARY);
+        }
+    }
+
+    private static InvalidDocumentException suggestFormat(
+            InvalidDocumentException failure, String file, Format format) {
+        return format.isAllowedFor(file)
+                ? failure.and("to store the file as it is, without keys, set its format: --format " + format.word())
+                : failure;
+    }
+
+    private static Document encryptMarked(String file, Format format, Bytes content, UnaryOperator<String> encrypt) {
+        TextFile decoded = decode(file, content);
         String text = decoded.text();
         Matcher whole = WHOLE_FILE.matcher(text);
-        if (whole.lookingAt()) return Document.read(file, decoded.encoded(encrypt.apply(text.substring(whole.end()))));
-        if (!Format.of(file).hasKeys())
-            return Document.read(file, hasMark(text) ? decoded.encoded(encryptLines(text, encrypt)) : content);
-        Document document = parse(file, content, text);
+        if (whole.lookingAt())
+            return Document.read(file, format, decoded.encoded(encrypt.apply(text.substring(whole.end()))));
+        if (!format.hasKeys())
+            return Document.read(file, format, hasMark(text) ? decoded.encoded(encryptLines(text, encrypt)) : content);
+        Document document = parse(file, format, content, text);
         // A value that starts with the mark is a secret however the format spells it.
         boolean marked = hasMark(text) || document.values().stream().anyMatch(value -> value.startsWith(MARK));
-        return marked ? encryptValues(file, decoded, encrypt) : document;
+        return marked ? encryptValues(file, format, decoded, encrypt) : document;
     }
 
     /** Sets a key as {@link KeyEdits#set} does, and marks the new value when the old value is a secret. */
     public static Bytes setKeepingSecret(String file, Bytes content, String key, String value) {
+        return setKeepingSecret(Document.stored(file, content), key, value);
+    }
+
+    /** Sets a key of a parsed file, and marks the new value when the old value is a secret. */
+    public static Bytes setKeepingSecret(Document document, String key, String value) {
         boolean mark = !isSecret(value)
-                && KeyEdits.get(file, content, key)
-                        .filter(SecretMarks::isSecret)
-                        .isPresent();
-        return KeyEdits.set(file, content, key, mark ? MARK + value : value);
+                && KeyEdits.get(document, key).filter(SecretMarks::isSecret).isPresent();
+        return KeyEdits.set(document, key, mark ? MARK + value : value);
     }
 
     /**
@@ -104,7 +135,8 @@ public final class SecretMarks {
                 if (isSecret(value)) secretKeys.add(key);
             });
         return KeyEdits.mapped(
-                file, content, (key, value) -> secretKeys.contains(key) && !isSecret(value) ? MARK + value : value);
+                Document.stored(file, content),
+                (key, value) -> secretKeys.contains(key) && !isSecret(value) ? MARK + value : value);
     }
 
     private static boolean isSecret(String value) {
@@ -116,31 +148,32 @@ public final class SecretMarks {
     }
 
     /** Parsers quote the input they stop at, so their message is dropped when that may be a secret. */
-    private static Document parse(String file, Bytes content, String text) {
+    private static Document parse(String file, Format format, Bytes content, String text) {
         try {
-            return Document.read(file, content);
+            return Document.read(file, format, content);
         } catch (InvalidDocumentException e) {
             boolean nearMark = text.lines()
                     .skip(Math.max(0, e.line() - 2))
                     .limit(e.line() == 0 ? 0 : Math.min(2, e.line()))
                     .anyMatch(SecretMarks::hasMark);
-            if (!nearMark) throw e;
+            if (!nearMark) throw suggestFormat(e, file, Format.TEXT);
             throw new InvalidDocumentException(
                     e.line(),
                     e.column(),
-                    "not valid " + Format.of(file) + " near a " + MARK + " mark (expected: the whole value in quotes,"
+                    "not valid " + format + " near a " + MARK + " mark (expected: the whole value in quotes,"
                             + " as in \"" + MARK + "value\")");
         }
     }
 
     /** Marks are renamed before parsing, which tells them from text that spells the same word with an escape. */
-    private static Document encryptValues(String file, TextFile decoded, UnaryOperator<String> encrypt) {
+    private static Document encryptValues(String file, Format format, TextFile decoded, UnaryOperator<String> encrypt) {
         String renamed = unusedMark(decoded.text());
         String text = MARKS.matcher(decoded.text()).replaceAll(renamed);
         String result;
         try {
             result = Documents.decode(KeyEdits.mapped(
-                    file, decoded.encoded(text), (key, value) -> encryptValue(value, renamed, encrypt)));
+                    Document.stored(file, format, decoded.encoded(text)),
+                    (key, value) -> encryptValue(value, renamed, encrypt)));
         } catch (KeyEdits.NotEditableException e) {
             // The message of this failure names the key, which may itself hold a mark.
             throw new AttuneException(
@@ -153,7 +186,7 @@ public final class SecretMarks {
             throw TextPosition.of(result, left)
                     .invalid(MARK + " in a comment, a key or an overridden line would be stored in plaintext"
                             + " (expected: marks in values only; remove this one)");
-        return Document.read(file, decoded.encoded(result));
+        return Document.read(file, format, decoded.encoded(result));
     }
 
     private static String unusedMark(String text) {

@@ -2,16 +2,19 @@ package dev.attune.config.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.FileLayer;
 import dev.attune.model.text.TextFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A file's text, read once for all who check something of it. Used by one thread at a time. */
 public final class Document {
     private final String file;
+    private final Format format;
     private final Bytes bytes;
     private final String text;
     private final List<Part> parts;
@@ -19,12 +22,13 @@ public final class Document {
     private final Supplier<Map<String, JsonNode>> structure;
     private @Nullable Map<String, JsonNode> trees;
 
-    private Document(String file, Bytes bytes, boolean isNew) {
+    private Document(String file, Format format, Bytes bytes, boolean isNew) {
         this.file = file;
         this.bytes = bytes;
-        this.text = Documents.decode(bytes);
-        Format format = SecretSyntax.isEncryptedFile(text) ? Format.TEXT : Format.of(file);
-        switch (format) {
+        this.format = format;
+        this.text = format == Format.BINARY ? "" : Documents.decode(bytes);
+        Format syntax = SecretSyntax.isEncryptedFile(text) ? Format.TEXT : format;
+        switch (syntax) {
             case PROPERTIES -> {
                 List<Part> read = PropertiesDocument.parts(text);
                 parts = read;
@@ -32,14 +36,15 @@ public final class Document {
             }
             case YAML -> {
                 List<YamlDocument.Root> roots = YamlDocument.read(text);
-                if (isNew) YamlDocument.requireKeys(roots);
+                if (isNew) YamlDocument.refuseMistypedKeys(roots);
                 List<Part> read = YamlDocument.parts(roots);
                 parts = read;
                 structure = () -> Trees.all(read, i -> YamlDocument.tree(roots.get(i)));
             }
             case JSON -> {
-                parts = whole(JsonDocument.keys(text, isNew));
-                structure = () -> Map.of("", Trees.json(text));
+                String json = Format.isFixed(file) ? text : JsonComments.blank(text);
+                parts = whole(JsonDocument.keys(json));
+                structure = () -> Map.of("", Trees.json(json));
             }
             case TOML -> {
                 parts = whole(TomlDocument.keys(text));
@@ -47,7 +52,7 @@ public final class Document {
             }
             case XML -> {
                 XmlDocument.Element root = XmlDocument.parse(text);
-                if (isNew) XmlDocument.requireKeys(root);
+
                 parts = whole(XmlDocument.keys(root));
                 structure = () -> Map.of("", Trees.xml(root));
             }
@@ -60,7 +65,7 @@ public final class Document {
             }
         }
         if (isNew) requireConditions();
-        keys = format.hasKeys() ? Part.merged(parts) : null;
+        keys = syntax.hasKeys() ? Part.merged(parts) : null;
     }
 
     private List<Part> whole(Map<String, String> all) {
@@ -80,12 +85,17 @@ public final class Document {
     /**
      * Reads a text that is to be stored, whose name gives the format.
      *
-     * @throws InvalidDocumentException with the place, as {@link Documents#keys} does, and also for a value without a key
-     *     where keys are expected
+     * @throws InvalidDocumentException with the place, as {@link Documents#keys} does, and also for keys that
+     *     lack the space after their colon
      */
     public static Document read(String file, Bytes bytes) {
+        return read(file, Format.of(file), bytes);
+    }
+
+    /** Reads a new content in a declared format, as {@link #read(String, Bytes)} does. */
+    public static Document read(String file, Format format, Bytes bytes) {
         try {
-            return new Document(file, bytes, true);
+            return new Document(file, format, bytes, true);
         } catch (InvalidDocumentException e) {
             throw OddCharacters.named(e, TextFile.shown(bytes));
         }
@@ -97,7 +107,42 @@ public final class Document {
      * @throws InvalidDocumentException as {@link Documents#keys} does
      */
     public static Document stored(String file, Bytes bytes) {
-        return new Document(file, bytes, false);
+        return stored(file, Format.of(file), bytes);
+    }
+
+    /** Reads a stored content in a declared format, as {@link #stored(String, Bytes)} does. */
+    public static Document stored(String file, Format format, Bytes bytes) {
+        return new Document(file, format, bytes, false);
+    }
+
+    /**
+     * Reads a layer that a subscriber received. The session protocol carries a layer's keys but not its format, so the
+     * format is the one that gives these keys.
+     */
+    public static Document of(FileLayer layer) {
+        String file = layer.file().file();
+        if (layer.keys() == null) return stored(file, Format.BINARY, layer.text());
+        for (Format each :
+                List.of(Format.of(file), Format.JSON, Format.XML, Format.TOML, Format.YAML, Format.PROPERTIES)) {
+            if (!each.hasKeys() || !each.isAllowedFor(file)) continue;
+            try {
+                Document document = stored(file, each, layer.text());
+                if (Objects.equals(document.keys(), layer.keys())) return document;
+            } catch (InvalidDocumentException e) {
+                // Another format may fit.
+            }
+        }
+        return stored(file, layer.text());
+    }
+
+    /** Returns the same file with another content. */
+    public Document withContent(Bytes content) {
+        return stored(file, format, content);
+    }
+
+    /** Returns the format that it was read in. A file that is encrypted as a whole has no keys in any format. */
+    public Format format() {
+        return format;
     }
 
     /** Its name. */
@@ -110,7 +155,7 @@ public final class Document {
         return bytes;
     }
 
-    /** The same as text. */
+    /** Returns the decoded content; empty for a binary file. */
     public String text() {
         return text;
     }

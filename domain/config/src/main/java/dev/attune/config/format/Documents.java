@@ -6,6 +6,7 @@ import dev.attune.model.text.TextFile;
 import dev.attune.model.text.UnreadableTextException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,15 @@ public final class Documents {
      */
     public static @Nullable Map<String, String> keys(String file, Bytes bytes) {
         return Document.stored(file, bytes).keys();
+    }
+
+    /** Returns the keys of a stored content; empty if it has none, or is not valid under the present rules. */
+    public static Optional<Map<String, String>> findKeys(String file, Format format, Bytes bytes) {
+        try {
+            return Optional.ofNullable(Document.stored(file, format, bytes).keys());
+        } catch (InvalidDocumentException e) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -21,7 +21,7 @@ public final class InvalidDocumentException extends AttuneException {
     }
 
     /** The same failure with more about its cause. */
-    InvalidDocumentException and(String more) {
+    public InvalidDocumentException and(String more) {
         return new InvalidDocumentException(line, column, problem + "; " + more);
     }
 

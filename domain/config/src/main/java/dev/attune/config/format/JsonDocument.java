@@ -25,14 +25,12 @@ final class JsonDocument {
 
     private JsonDocument() {}
 
-    /** @param isNew whether a value that holds no keys is refused */
-    static Map<String, String> keys(String text, boolean isNew) {
+    static Map<String, String> keys(String text) {
         FlatKeys keys = new FlatKeys();
         try (JsonParser parser = FACTORY.createParser(text)) {
             JsonToken first = parser.nextToken();
             if (first == null) throw new InvalidDocumentException(1, 1, "empty (expected: a JSON value)");
-            if (isNew && first.isScalarValue())
-                throw place(parser).invalid("a value without a key (expected: an object with keys and values)");
+
             collect(parser, first, keys);
             if (parser.nextToken() != null) throw place(parser).invalid("unexpected text after the end of the value");
         } catch (JsonProcessingException e) {
@@ -99,6 +97,7 @@ final class JsonDocument {
         int end = message.indexOf('\n');
         String first = end < 0 ? message : message.substring(0, end);
         // Nobody who writes a file can set options of its parser.
-        return first.replaceFirst(": enable `[^`]*` to allow", "");
+        return first.replaceFirst(": enable `[^`]*` to allow", "")
+                .replaceFirst(" \\(not recognized as one since .*", "");
     }
 }

@@ -13,7 +13,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * XML 1.0 without document type declarations, so nothing is expanded and nothing is fetched. Keys are the element
+ * XML 1.0. The document type declaration is skipped, so nothing is expanded and nothing is fetched. Keys are the element
  * names below the root, joined by dots; an attribute is {@code element@name}; siblings of one name are a list.
  */
 final class XmlDocument {
@@ -41,15 +41,6 @@ final class XmlDocument {
         return keys.toMap();
     }
 
-    /** Refuses a text without keys. */
-    static void requireKeys(Element root) {
-        if (root.children.isEmpty()
-                && root.attributes.isEmpty()
-                && !root.text.toString().isBlank())
-            throw root.place.invalid(
-                    "text without elements (expected: elements in <" + root.name + ">, whose names are the keys)");
-    }
-
     /** The root element. */
     static Element parse(String text) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
@@ -57,10 +48,11 @@ final class XmlDocument {
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, true);
         try {
-            return read(factory.createXMLStreamReader(new StringReader(text)));
+            return read(factory.createXMLStreamReader(new StringReader(XmlDoctype.blank(text))));
         } catch (XMLStreamException e) {
             TextPosition place = e.getLocation() == null ? new TextPosition(0, 0) : place(e.getLocation());
-            throw place.invalid(problem(e));
+            InvalidDocumentException invalid = place.invalid(problem(e));
+            throw text.contains("<!ENTITY") ? invalid.and("the entities of a document type are not expanded") : invalid;
         }
     }
 
@@ -71,7 +63,7 @@ final class XmlDocument {
         while (reader.hasNext()) {
             int event = reader.next();
             if (event == XMLStreamConstants.DTD)
-                throw place(reader.getLocation()).invalid("document type declarations are not allowed");
+                throw place(reader.getLocation()).invalid("a second or malformed document type declaration");
             if (event == XMLStreamConstants.ENTITY_REFERENCE)
                 throw place(reader.getLocation())
                         .invalid("unknown entity (expected: &lt; &gt; &amp; &quot; or &apos;)");

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -32,6 +33,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
  */
 final class YamlDocument {
     private static final int CODE_POINTS_MAX = 16 << 20;
+    private static final Pattern MISTYPED_KEY = Pattern.compile("[^\\s:=：＝]++\\s*+(?:[=：＝]|:(?!//))");
 
     // Only asked, never taught after this: safe for all threads.
     private static final Resolver TAGS = new Resolver();
@@ -79,17 +81,14 @@ final class YamlDocument {
         return parts;
     }
 
-    /** Refuses documents that are no keys and values, which would be files without keys. */
-    static void requireKeys(List<Root> roots) {
-        for (Root each : roots) {
-            if (each.node == null || each.node instanceof MappingNode) continue;
-            TextPosition place = place(each.node.getStartMark());
-            if (each.node instanceof SequenceNode)
-                throw place.invalid("a list without a key (expected: keys and values, as in 'name:' above the list)");
-            boolean number = !((ScalarNode) each.node).getTag().equals(Tag.STR);
-            throw place.invalid((number ? "a value without a key" : "text without a key")
-                    + " (expected: keys and values, with a space after each ':')");
-        }
+    /** Refuses a document such as {@code port:8080}, which YAML reads as one string although a key was meant. */
+    static void refuseMistypedKeys(List<Root> roots) {
+        for (Root each : roots)
+            if (each.node instanceof ScalarNode scalar
+                    && scalar.isPlain()
+                    && MISTYPED_KEY.matcher(scalar.getValue()).lookingAt())
+                throw place(scalar.getStartMark())
+                        .invalid("text without a key (expected: keys and values, with a space after each ':')");
     }
 
     /** The document as a JSON tree; scalars have the type that their tag says. */

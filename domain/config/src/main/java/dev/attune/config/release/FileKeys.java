@@ -15,7 +15,7 @@ import dev.attune.model.kv.SystemKeys;
  * file/{environment}/{application}/release/{cluster}/{file}/{number}  a release; 19 digits, so that keys sort as numbers
  * </pre>
  *
- * <p>Names hold no slash, so no two addresses meet and the keys of one application are one range, pointers first.
+ * <p>A slash in a file name is stored as a tilde, so no two addresses meet and the keys of one application are one range, pointers first.
  */
 public final class FileKeys {
     private static final String ROOT = "file/";
@@ -26,8 +26,8 @@ public final class FileKeys {
 
     /** The key of a file's pointer. */
     public static Bytes pointer(Coordinate file) {
-        return SystemKeys.of(
-                application(file.environment(), file.application()) + ACTIVE + file.cluster() + "/" + file.file());
+        return SystemKeys.of(application(file.environment(), file.application()) + ACTIVE + file.cluster() + "/"
+                + Names.toSegment(file.file()));
     }
 
     /** The first key behind a file's pointer. */
@@ -72,7 +72,7 @@ public final class FileKeys {
         boolean release = parts.length == 7 && parts[3].equals("release");
         if (!parts[0].equals("\0file") || !(pointer || release))
             throw new IllegalArgumentException("key: " + key + " (expected: a pointer or release of a file)");
-        Coordinate file = new Coordinate(parts[1], parts[2], parts[4], parts[5]);
+        Coordinate file = new Coordinate(parts[1], parts[2], parts[4], Names.fromSegment(parts[5]));
         return new Address(file, pointer ? 0 : Long.parseLong(parts[6]));
     }
 
@@ -92,7 +92,8 @@ public final class FileKeys {
     }
 
     private static String releasePath(Coordinate file) {
-        return application(file.environment(), file.application()) + RELEASE + file.cluster() + "/" + file.file() + "/";
+        return application(file.environment(), file.application()) + RELEASE + file.cluster() + "/"
+                + Names.toSegment(file.file()) + "/";
     }
 
     private static KeyRange prefix(String path) {

@@ -1,6 +1,7 @@
 package dev.attune.config.release;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -45,12 +46,12 @@ public final class FilePlanner {
     public FilePlan publish(
             Coordinate file, Optional<Pointer> present, Document text, TxnAttachments bound, Draft draft) {
         Pointer done = present.filter(each -> isDone(each, text.bytes(), draft)).orElse(null);
-        if (done != null) {
+        if (done != null && !bound.changesFormat()) {
             requireFree(file, done);
             return new FilePlan.Unchanged(done.stable());
         }
         checkBase(file, present, draft);
-        return release(file, present, text.bytes(), bound, draft.kind(), draft);
+        return release(file, present, new Text(text), bound, draft.kind(), draft);
     }
 
     private static boolean isDone(Pointer pointer, Bytes text, Draft draft) {
@@ -66,9 +67,9 @@ public final class FilePlanner {
      * @throws AttuneException {@code TOO_LARGE}, or {@link dev.attune.config.format.InvalidDocumentException} with the
      *     place in the text
      */
-    public Document read(Coordinate file, Bytes text) {
+    public Document read(Coordinate file, Format format, Bytes text) {
         requireSize(text);
-        return Document.read(file.file(), text);
+        return Document.read(file.file(), format, text);
     }
 
     /** Fails with {@code TOO_LARGE} when a content is over the limit. */
@@ -100,8 +101,15 @@ public final class FilePlanner {
                 new ReferenceResolver.Bindings(earlier.bindings(), Set.of()),
                 earlier.fixed(),
                 also.compares(),
-                also.operations());
-        return release(file, Optional.of(present), earlier.release().text(), bound, ReleaseKind.ROLLBACK, told);
+                also.operations(),
+                also.changesFormat());
+        return release(
+                file,
+                Optional.of(present),
+                new Text(earlier.release().text(), earlier.declaredFormat()),
+                bound,
+                ReleaseKind.ROLLBACK,
+                told);
     }
 
     /**
@@ -156,8 +164,8 @@ public final class FilePlanner {
             Draft draft) {
         checkBase(file, present, draft);
         Pointer pointer = present.filter(p -> !p.isDeleted()).orElseThrow(() -> notFound(file));
-        Release release =
-                made(pointer.latest() + 1, pointer.stable(), new Text(text.bytes()), ReleaseKind.NORMAL, draft);
+        Text hashed = new Text(text);
+        Release release = made(pointer.latest() + 1, pointer.stable(), hashed, ReleaseKind.NORMAL, draft);
         List<GrayRule> rules = rule.laidInto(pointer.gray(), release.number());
         Pointer moved = pointer.with(pointer.stable(), release.number(), pointer.sha256(), rules, draft);
         return new FilePlan.Publish(
@@ -172,7 +180,8 @@ public final class FilePlanner {
                                                         release,
                                                         bound.bindings().values(),
                                                         bound.fixed(),
-                                                        true)
+                                                        true,
+                                                        hashed.declaredFormat())
                                                 .encode()),
                                 Operation.Put.of(FileKeys.pointer(file), moved.encode()))),
                 release,
@@ -314,16 +323,15 @@ public final class FilePlanner {
     private static FilePlan release(
             Coordinate file,
             Optional<Pointer> present,
-            Bytes text,
+            Text hashed,
             TxnAttachments bound,
             ReleaseKind kind,
             Draft draft) {
-        Text hashed = new Text(text);
         String sha256 = hashed.sha256();
         long stable = present.map(Pointer::stable).orElse(0L);
         boolean same = stable > 0 && present.orElseThrow().sha256().equals(sha256);
         // The same text with references may mean something new, and so it may after one of the first format.
-        if (same && !refers(text)) return new FilePlan.Unchanged(stable);
+        if (same && !bound.changesFormat() && !refers(hashed.bytes())) return new FilePlan.Unchanged(stable);
         long number = present.map(Pointer::latest).orElse(0L) + 1;
         Release release = made(number, stable, hashed, kind, draft);
         List<GrayRule> gray = present.map(Pointer::gray).orElse(List.of());
@@ -335,7 +343,9 @@ public final class FilePlanner {
                     : RolloutLock.of(draft.rollout(), number, stable);
             moved = new Pointer(stable, number, before, draft.author(), draft.timeMillis(), 0, gray, hold);
         }
-        Bytes record = new StoredRelease(release, bound.bindings().values(), bound.fixed()).encode();
+        Bytes record = new StoredRelease(
+                        release, bound.bindings().values(), bound.fixed(), false, hashed.declaredFormat())
+                .encode();
         List<Operation> puts = List.of(
                 Operation.Put.of(FileKeys.release(file, number), record),
                 Operation.Put.of(FileKeys.pointer(file), moved.encode()));
@@ -349,9 +359,13 @@ public final class FilePlanner {
     }
 
     /** A text and its hash, which is computed once. */
-    private record Text(Bytes bytes, String sha256) {
-        Text(Bytes bytes) {
-            this(bytes, Digests.sha256(bytes));
+    private record Text(Bytes bytes, String sha256, @Nullable Format declaredFormat) {
+        Text(Bytes bytes, @Nullable Format declaredFormat) {
+            this(bytes, Digests.sha256(bytes), declaredFormat);
+        }
+
+        Text(Document content) {
+            this(content.bytes(), content.format() == Format.of(content.file()) ? null : content.format());
         }
     }
 

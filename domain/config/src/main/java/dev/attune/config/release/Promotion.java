@@ -4,6 +4,7 @@ import dev.attune.config.record.Digits;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 
@@ -24,8 +25,8 @@ public record Promotion(long release, long replaced, long timeMillis) {
     }
 
     private static String folder(Coordinate file) {
-        return "promotion/" + file.environment() + "/" + file.application() + "/" + file.cluster() + "/" + file.file()
-                + "/";
+        return "promotion/" + file.environment() + "/" + file.application() + "/" + file.cluster() + "/"
+                + Names.toSegment(file.file()) + "/";
     }
 
     public Bytes encode() {

@@ -1,5 +1,8 @@
 package dev.attune.config.release;
 
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.config.resolve.References;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigCodec;
@@ -11,6 +14,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A release as the store keeps it.
@@ -19,11 +23,14 @@ import java.util.Map;
  * @param fixed whether that holds for every placeholder, as in releases of the first format; else only for references to
  *     other files
  * @param gray whether it was released to the instances of a gray rule only
+ * @param declaredFormat null if the suffix of the name selects the format
  */
-public record StoredRelease(Release release, Map<String, String> bindings, boolean fixed, boolean gray) {
+public record StoredRelease(
+        Release release, Map<String, String> bindings, boolean fixed, boolean gray, @Nullable Format declaredFormat) {
     // Behind the bindings, where readers of the first format do not look.
     private static final int PLACEHOLDERS_LEFT = 1;
     private static final int GRAY = 2;
+    private static final int FORMAT_FOLLOWS = 4;
 
     public StoredRelease {
         bindings = Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
@@ -32,6 +39,26 @@ public record StoredRelease(Release release, Map<String, String> bindings, boole
     /** A release to everybody. */
     public StoredRelease(Release release, Map<String, String> bindings, boolean fixed) {
         this(release, bindings, fixed, false);
+    }
+
+    /** Creates a release in the format that its suffix selects. */
+    public StoredRelease(Release release, Map<String, String> bindings, boolean fixed, boolean gray) {
+        this(release, bindings, fixed, gray, null);
+    }
+
+    /** Returns the format of this release of the file. */
+    public Format formatOf(String file) {
+        return declaredFormat == null ? Format.of(file) : declaredFormat;
+    }
+
+    /** Parses the content, as {@link Document#stored} does. */
+    public Document parse(String file) {
+        return Document.stored(file, formatOf(file), release.text());
+    }
+
+    /** Returns the keys; none if the content has none or is not valid under the present rules. */
+    public Map<String, String> keys(String file) {
+        return Documents.findKeys(file, formatOf(file), release.text()).orElse(Map.of());
     }
 
     /** The pieces of these values that are fixed, and what stands for them as it would be written. */
@@ -47,12 +74,13 @@ public record StoredRelease(Release release, Map<String, String> bindings, boole
     /** Its stored form, without the revision. */
     public Bytes encode() {
         Encoder out = ConfigCodec.write(new Encoder(release.text().size() + 256), release);
-        int marks = (fixed ? 0 : PLACEHOLDERS_LEFT) | (gray ? GRAY : 0);
+        int marks = (fixed ? 0 : PLACEHOLDERS_LEFT) | (gray ? GRAY : 0) | (declaredFormat == null ? 0 : FORMAT_FOLLOWS);
         if (!bindings.isEmpty() || marks != 0) {
             out.varint(bindings.size());
             bindings.forEach((name, value) -> out.text(name).text(value));
         }
         if (marks != 0) out.byteValue(marks);
+        if (declaredFormat != null) out.text(declaredFormat.word());
         return out.toBytes();
     }
 
@@ -63,6 +91,11 @@ public record StoredRelease(Release release, Map<String, String> bindings, boole
         Map<String, String> bindings = new LinkedHashMap<>();
         if (in.remaining() > 0) for (int left = in.count(2); left > 0; left--) bindings.put(in.text(), in.text());
         int marks = in.remaining() > 0 ? in.byteValue() : 0;
-        return new StoredRelease(release, bindings, (marks & PLACEHOLDERS_LEFT) == 0, (marks & GRAY) != 0);
+        return new StoredRelease(
+                release,
+                bindings,
+                (marks & PLACEHOLDERS_LEFT) == 0,
+                (marks & GRAY) != 0,
+                (marks & FORMAT_FOLLOWS) == 0 ? null : Format.parse(in.text()));
     }
 }

@@ -13,16 +13,21 @@ import java.util.List;
  * @param fixed whether they are those of a release of the first format, which runs again as it did
  * @param compares that what the bindings came from is still current
  * @param operations what is written together with it, such as the audit record
+ * @param changesFormat whether the current release has the same bytes in another format
  */
 public record TxnAttachments(
-        ReferenceResolver.Bindings bindings, boolean fixed, List<Compare> compares, List<Operation> operations) {
+        ReferenceResolver.Bindings bindings,
+        boolean fixed,
+        List<Compare> compares,
+        List<Operation> operations,
+        boolean changesFormat) {
     /** Nothing besides. */
     public static final TxnAttachments NOTHING =
             new TxnAttachments(ReferenceResolver.Bindings.NONE, List.of(), List.of());
 
     /** For a text that is released now. */
     public TxnAttachments(ReferenceResolver.Bindings bindings, List<Compare> compares, List<Operation> operations) {
-        this(bindings, false, compares, operations);
+        this(bindings, false, compares, operations, false);
     }
 
     /** For what has no text. */
@@ -39,6 +44,15 @@ public record TxnAttachments(
     public TxnAttachments with(Operation operation) {
         List<Operation> more = new ArrayList<>(operations);
         more.add(operation);
-        return new TxnAttachments(bindings, fixed, compares, more);
+        return new TxnAttachments(bindings, fixed, compares, more, changesFormat);
+    }
+
+    /** Returns a copy that makes a release although the bytes are unchanged. */
+    public TxnAttachments withFormatChange() {
+        return new TxnAttachments(bindings, fixed, compares, operations, true);
+    }
+
+    public TxnAttachments withoutOperations() {
+        return new TxnAttachments(bindings, fixed, compares, List.of(), changesFormat);
     }
 }

@@ -6,7 +6,7 @@ import dev.attune.model.config.Names;
 public record FileName(String application, String file) {
     public FileName {
         Names.require("application", application);
-        Names.require("file", file);
+        Names.requireFile("file", file);
     }
 
     /** Reads {@code app/file}, or {@code file} of {@code application}. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,10 @@ public final class ReferenceResolver {
     public static final int FILES_MAX = 128;
 
     private static final int VALUE_MAX = 1 << 20;
+    /** Shell expansions that cannot name a file: a length, the replacement of a prefix, an array. */
+    private static final Pattern SHELL_ONLY = Pattern.compile("(?:|@|\\w+/+|\\w+\\[[^]]*]/*)#");
+    /** The shell's removal of a prefix. It is a reference only if a file has the name of the variable. */
+    private static final Pattern SHELL_OR_FILE = Pattern.compile("\\w+#");
 
     /** What all together may be that is bound only for nodes of the first format. */
     private static final int EARLIER_MAX = 64 << 10;
@@ -95,7 +100,8 @@ public final class ReferenceResolver {
         known.values().forEach(layer -> layer.imports().forEach(each -> want(each, missing)));
         for (String value : written)
             for (Placeholders.Written each : Placeholders.in(value))
-                if (References.isForeign(each.name())) want(target(each), missing);
+                if (References.isForeign(each.name())
+                        && !SHELL_ONLY.matcher(each.name()).lookingAt()) want(target(each), missing);
         if (known.size() + missing.size() > FILES_MAX)
             throw place(Imports.KEY).invalid("imports: more than " + FILES_MAX + " files are involved");
         return missing;
@@ -189,7 +195,9 @@ public final class ReferenceResolver {
 
     private void bindForeign(Placeholders.Written reference) {
         String name = reference.name();
+        if (SHELL_ONLY.matcher(name).lookingAt()) return;
         Layer layer = known.get(target(reference));
+        if (layer == null && SHELL_OR_FILE.matcher(name).lookingAt()) return;
         Map<String, String> there =
                 layer == null ? Map.of() : EffectiveKeys.of(layer, known::get).keys();
         String value = there.get(name.substring(name.indexOf('#') + 1));

@@ -79,7 +79,7 @@ public final class FileSchema {
      * @throws InvalidDocumentException naming each key that does not fit and what was expected of it
      */
     public void check(Document document) {
-        Format format = Format.of(document.file());
+        Format format = document.format();
         if (!format.hasKeys()) return;
         // Properties and XML know only strings, so their spelling decides what they may stand for.
         boolean untyped = format == Format.PROPERTIES || format == Format.XML;

@@ -1,5 +1,7 @@
 package dev.attune.config.settings;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.attune.config.format.Format;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -16,16 +18,35 @@ import org.jspecify.annotations.Nullable;
  * @param owner who answers for it; empty for nobody
  * @param tags free words to find it by
  * @param schema name of the file of the same application and cluster that holds its JSON Schema; empty for none
+ * @param format the {@link Format#word format} of the next releases; empty to select it by the suffix
+ * @param environmentKeys patterns of the keys that a promotion between environments leaves alone
  */
-public record FileSettings(boolean shared, String owner, List<String> tags, String schema) {
+public record FileSettings(
+        boolean shared,
+        String owner,
+        List<String> tags,
+        String schema,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String format,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> environmentKeys) {
     /** What holds when nothing was said. */
     public static final FileSettings NONE = new FileSettings(false, "", List.of(), "");
 
     private static final String FOLDER = "settings/file/";
     private static final int TAGS_MAX = 64;
+    private static final int ENVIRONMENT_KEYS_MAX = 256;
     private static final int TEXT_MAX = 256;
 
     public FileSettings(boolean shared, @Nullable String owner, @Nullable List<String> tags, @Nullable String schema) {
+        this(shared, owner, tags, schema, "", List.of());
+    }
+
+    public FileSettings(
+            boolean shared,
+            @Nullable String owner,
+            @Nullable List<String> tags,
+            @Nullable String schema,
+            @Nullable String format,
+            @Nullable List<String> environmentKeys) {
         this.shared = shared;
         this.owner = owner == null ? "" : owner;
         this.tags = tags == null ? List.of() : List.copyOf(tags);
@@ -35,12 +56,39 @@ public record FileSettings(boolean shared, String owner, List<String> tags, Stri
             throw new IllegalArgumentException("owner, tags: too long (expected: <= " + TEXT_MAX + " characters)");
         if (this.tags.size() > TAGS_MAX)
             throw new IllegalArgumentException("tags: " + this.tags.size() + " (expected: <= " + TAGS_MAX + ")");
-        if (!this.schema.isEmpty()) Names.require("schema", this.schema);
+        if (!this.schema.isEmpty()) Names.requireFile("schema", this.schema);
+        this.format =
+                format == null || format.isEmpty() ? "" : Format.parse(format).word();
+        if (!this.schema.isEmpty()
+                && !this.format.isEmpty()
+                && !Format.parse(this.format).hasKeys())
+            throw new IllegalArgumentException("format: " + this.format
+                    + " has no keys for the schema to check (expected: no schema, or another format)");
+        if (environmentKeys != null
+                && (environmentKeys.size() > ENVIRONMENT_KEYS_MAX
+                        || environmentKeys.stream()
+                                .anyMatch(key -> key == null || key.isEmpty() || key.length() > TEXT_MAX)))
+            throw new IllegalArgumentException("environmentKeys: too many, empty or too long (expected: <= "
+                    + ENVIRONMENT_KEYS_MAX + " of 1.." + TEXT_MAX + " characters)");
+        this.environmentKeys = environmentKeys == null ? List.of() : List.copyOf(environmentKeys);
+    }
+
+    /** Returns the format of the next release of a file with these settings. */
+    public Format formatOf(String file) {
+        return format.isEmpty() ? Format.of(file) : Format.parse(format);
+    }
+
+    public FileSettings withFormat(String word) {
+        return new FileSettings(shared, owner, tags, schema, word, environmentKeys);
+    }
+
+    public FileSettings withTags(List<String> replaced) {
+        return new FileSettings(shared, owner, replaced, schema, format, environmentKeys);
     }
 
     /** Where they lie. */
     public static Bytes key(String environment, String application, String file) {
-        return SystemKeys.of(folder(environment, application) + Names.require("file", file));
+        return SystemKeys.of(folder(environment, application) + Names.toSegment(Names.requireFile("file", file)));
     }
 
     /** Those of every file of an application. */
@@ -61,7 +109,7 @@ public record FileSettings(boolean shared, String owner, List<String> tags, Stri
     /** The file, in whichever cluster, that the settings at this key are about. */
     public static Coordinate file(Bytes key) {
         String[] names = key.toUtf8().substring(1 + FOLDER.length()).split("/", -1);
-        return new Coordinate(names[0], names[1], Coordinate.DEFAULT_CLUSTER, names[2]);
+        return new Coordinate(names[0], names[1], Coordinate.DEFAULT_CLUSTER, Names.fromSegment(names[2]));
     }
 
     private static String folder(String environment, String application) {

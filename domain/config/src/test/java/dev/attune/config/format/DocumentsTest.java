@@ -174,7 +174,7 @@ final class DocumentsTest {
                 "laughs.xml",
                 "<!DOCTYPE a [<!ENTITY x \"y\">]><a>&x;</a>",
                 "file.xml",
-                "<!DOCTYPE a SYSTEM \"file:///etc/passwd\"><a/>",
+                "<!DOCTYPE a [<!ENTITY x SYSTEM \"entity.txt\">]><a>&x;</a>",
                 "many.documents.yaml",
                 "a: 1\n---\n".repeat(2_000),
                 "many.properties",

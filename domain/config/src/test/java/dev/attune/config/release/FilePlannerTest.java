@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -121,9 +122,10 @@ final class FilePlannerTest {
     @Test
     void invalidOrLargeText_neverBecomesARelease() {
         InvalidDocumentException invalid = catchThrowableOfType(
-                InvalidDocumentException.class, () -> planner.read(FILE, Bytes.utf8("a: 1\na: 2\n")));
-        AttuneException large =
-                catchThrowableOfType(AttuneException.class, () -> planner.read(FILE, Bytes.utf8("#".repeat(1025))));
+                InvalidDocumentException.class,
+                () -> planner.read(FILE, Format.of(FILE.file()), Bytes.utf8("a: 1\na: 2\n")));
+        AttuneException large = catchThrowableOfType(
+                AttuneException.class, () -> planner.read(FILE, Format.of(FILE.file()), Bytes.utf8("#".repeat(1025))));
 
         assertThat(invalid.line()).isEqualTo(2);
         assertThat(large.code()).isEqualTo(ErrorCode.TOO_LARGE);

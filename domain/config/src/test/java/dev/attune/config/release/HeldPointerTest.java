@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -201,7 +202,7 @@ final class HeldPointerTest {
     }
 
     private Document document(Bytes text) {
-        return planner.read(FILE, text);
+        return planner.read(FILE, Format.of(FILE.file()), text);
     }
 
     private static Pointer moved(FilePlan plan) {

@@ -14,6 +14,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -138,7 +139,7 @@ final class ManagementRoutes implements Routes {
     /** The items of a text: its keys, or all of it as one. */
     private Map<String, String> items(Principal caller, Coordinate file, Bytes text) {
         if (!Namespaces.isProperties(file.file())) return Map.of(Namespaces.CONTENT, text.toUtf8());
-        return files.keys(caller, file, text).orElse(Map.of());
+        return files.keys(caller, file, Format.of(file.file()), text).orElse(Map.of());
     }
 
     private CompletableFuture<Map<String, String>> items(Principal caller, Coordinate file) {

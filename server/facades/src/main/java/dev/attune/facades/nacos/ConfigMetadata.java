@@ -102,7 +102,7 @@ record ConfigMetadata(Map<String, String> attributes, List<String> tags) {
         List<String> all = new ArrayList<>(tags.isEmpty() ? stored.tags : tags);
         merged.forEach((name, value) -> all.add(PREFIX + name + "=" + value));
         try {
-            return new FileSettings(settings.shared(), settings.owner(), all, settings.schema());
+            return settings.withTags(all);
         } catch (IllegalArgumentException e) {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT, "appName, use, effect, config_tags: " + e.getMessage(), e);

@@ -111,8 +111,7 @@ final class PropertySources {
     /** Adds those documents of a file, and of what it imports, that count for these profiles; later ones win. */
     private static void documents(FileContent file, Set<String> active, List<Source> sources) {
         for (FileLayer layer : file.layers()) {
-            List<Part> documents =
-                    Document.stored(layer.file().file(), layer.text()).documents();
+            List<Part> documents = Document.of(layer).documents();
             for (int i = documents.size() - 1; i >= 0; i--) {
                 if (!documents.get(i).isFor(active)) continue;
                 Map<String, String> keys = new LinkedHashMap<>();

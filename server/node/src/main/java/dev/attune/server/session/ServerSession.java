@@ -356,7 +356,11 @@ final class ServerSession implements ClientFrame.Handler {
         InstanceSpec spec = frame.instance();
         open(frame.id(), frame.credit(), feed -> {
             SubscriptionService.Wish wish = new SubscriptionService.Wish(
-                    spec, Set.copyOf(frame.files()), frame.asWritten(), frame.resumeAfterRevision());
+                    spec,
+                    Set.copyOf(frame.files()),
+                    frame.asWritten(),
+                    frame.resumeAfterRevision(),
+                    SessionProtocol.SUBPROTOCOL_KEY_STATUS.equals(socket.subProtocol()));
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted =
                     services.subscriptions().subscribe(principal, wish);
             InstanceRegistry instances = services.fleet().instances();

@@ -61,7 +61,12 @@ public final class ChangeService {
 
     /** Writes a draft; every text is checked as if it were released. */
     public CompletableFuture<Change> create(Principal caller, String environment, String message, List<Text> given) {
-        List<Text> texts = sealed(caller, environment, given);
+        return encrypt(caller, environment, given)
+                .thenCompose(texts -> storeDraft(caller, environment, message, texts));
+    }
+
+    private CompletableFuture<Change> storeDraft(
+            Principal caller, String environment, String message, List<Text> texts) {
         Change change = draft(freshId(), caller, message, clock.millis(), texts);
         return checked(environment, change, texts).thenCompose(planned -> {
             List<Operation> puts = puts(environment, change, texts);
@@ -86,7 +91,12 @@ public final class ChangeService {
     /** Replaces the edits of a draft; nobody but its author may. */
     public CompletableFuture<Change> edit(
             Principal caller, String environment, String id, String message, List<Text> given) {
-        List<Text> texts = sealed(caller, environment, given);
+        return encrypt(caller, environment, given)
+                .thenCompose(texts -> replaceDraft(caller, environment, id, message, texts));
+    }
+
+    private CompletableFuture<Change> replaceDraft(
+            Principal caller, String environment, String id, String message, List<Text> texts) {
         return held(caller, Verb.EDIT, environment, id).thenCompose(held -> {
             held.flow().requireOpen(held.change());
             if (!held.change().author().equals(caller.name()))
@@ -103,16 +113,19 @@ public final class ChangeService {
         });
     }
 
-    private List<Text> sealed(Principal caller, String environment, List<Text> given) {
+    private CompletableFuture<List<Text>> encrypt(Principal caller, String environment, List<Text> given) {
         caller.require(List.of(Verb.EDIT), environment, "", "");
         List<Text> texts = new ArrayList<>();
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
         for (Text each : given) {
             ChangeEdit edit = each.edit();
             Coordinate file = new Coordinate(environment, edit.application(), edit.cluster(), edit.file());
             caller.require(file, Verb.EDIT);
-            texts.add(edit.delete() ? each : new Text(edit, writes.encryptSecrets(file, each.text())));
+            all = all.thenCompose(previous -> writes.readFormat(file))
+                    .thenAccept(format -> texts.add(
+                            edit.delete() ? each : new Text(edit, writes.encryptSecrets(file, format, each.text()))));
         }
-        return texts;
+        return all.thenApply(done -> texts);
     }
 
     private static List<Operation> puts(String environment, Change change, List<Text> texts) {

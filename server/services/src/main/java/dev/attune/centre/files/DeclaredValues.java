@@ -3,6 +3,8 @@ package dev.attune.centre.files;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.PolicyFiles;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.Pointer;
 import dev.attune.model.Bytes;
@@ -72,7 +74,8 @@ public final class DeclaredValues {
 
     private static List<TunedKey> selectValid(
             Coordinate file, Map<String, Entry> entries, Bytes content, List<PolicyFiles.Found> policies) {
-        Map<String, String> values = FileService.keys(file, content).orElse(Map.of());
+        Map<String, String> values =
+                Documents.findKeys(file.file(), Format.of(file.file()), content).orElse(Map.of());
         List<TunedKey> tuned = new ArrayList<>();
         entries.forEach((key, entry) -> {
             String value = values.get(key);

@@ -3,6 +3,7 @@ package dev.attune.centre.files;
 import dev.attune.centre.files.ReleaseGate.Clearance;
 import dev.attune.centre.policies.PolicyRollout;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.config.release.Draft;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.Pointer;
@@ -44,8 +45,16 @@ public final class FileBatch {
         /** The release that must be current, 0 for none. */
         long base();
 
-        /** Release this text. */
-        record Put(Coordinate file, Bytes text, long base) implements Item {}
+        /**
+         * Release this text.
+         *
+         * @param format null for the format in the file's settings. The settings are not changed
+         */
+        record Put(Coordinate file, Bytes text, long base, @Nullable Format format) implements Item {
+            public Put(Coordinate file, Bytes text, long base) {
+                this(file, text, base, null);
+            }
+        }
 
         /** Delete the file. */
         record Delete(Coordinate file, long base) implements Item {}
@@ -97,13 +106,18 @@ public final class FileBatch {
             List<Item> items, int index, Optional<PolicyRollout> found) {
         if (index == items.size()) return CompletableFuture.completedFuture(found);
         Item item = items.get(index);
-        return writes.snapshot(item.file())
-                .thenCompose(snapshot ->
-                        text(snapshot, item).thenCompose(text -> writes.rules().of(snapshot, text.orElse(null))))
+        return readSnapshot(item)
+                .thenCompose(snapshot -> text(snapshot, item)
+                        .thenCompose(text -> writes.rules().of(snapshot, snapshot.format(), text.orElse(null))))
                 .thenCompose(one -> policy(
                         items,
                         index + 1,
                         Stream.concat(found.stream(), one.stream()).max(RolloutRules.careful())));
+    }
+
+    private CompletableFuture<FileSnapshot> readSnapshot(Item item) {
+        return writes.snapshot(item.file())
+                .thenApply(snapshot -> item instanceof Item.Put put ? snapshot.withFormat(put.format()) : snapshot);
     }
 
     private CompletableFuture<Optional<Bytes>> text(FileSnapshot snapshot, Item item) {
@@ -127,7 +141,7 @@ public final class FileBatch {
     private CompletableFuture<Working> snapshots(Working working, int index) {
         if (index == working.items.size()) return CompletableFuture.completedFuture(working);
         Item item = working.items.get(index);
-        return writes.snapshot(item.file()).thenCompose(snapshot -> {
+        return readSnapshot(item).thenCompose(snapshot -> {
             working.snapshots.add(snapshot);
 
             long current = snapshot.pointer().map(Pointer::stable).orElse(0L);
@@ -188,9 +202,9 @@ public final class FileBatch {
                                     item.file(),
                                     snapshot.pointer().orElseThrow(),
                                     stored,
-                                    new TxnAttachments(admitted.compares(), List.of()),
+                                    admitted.withoutOperations(),
                                     draft)));
-        Document text = writes.planner().read(item.file(), ((Item.Put) item).text());
+        Document text = writes.planner().read(item.file(), snapshot.format(), ((Item.Put) item).text());
         return writes.gate()
                 .admitContent(
                         snapshot,

@@ -13,7 +13,9 @@ import dev.attune.api.files.ReleaseList;
 import dev.attune.api.files.TunedValue;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.format.Format;
 import dev.attune.config.release.Pointer;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.Release;
@@ -21,6 +23,7 @@ import dev.attune.model.diff.LineDiff;
 import dev.attune.model.text.TextFile;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +61,16 @@ public final class FileJson {
     }
 
     static FileResponse brief(Coordinate file, FileView view) {
-        return new FileResponse(location(file), release(view.release()), view.isCurrent(), null, null, null, null);
+        return new FileResponse(
+                location(file),
+                release(view.release()),
+                view.isCurrent(),
+                view.format().word(),
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /** Returns the file for a caller. A masked value is listed apart, so that no application takes it for a value. */
@@ -68,8 +80,7 @@ public final class FileJson {
         Map<String, String> values = new LinkedHashMap<>();
         Map<String, String> maskedKeys = new LinkedHashMap<>();
         boolean hasMask = keys.get().values().stream().anyMatch(value -> value.contains(MaskedSecrets.MASK));
-        Map<String, String> stored =
-                hasMask ? FileService.keys(file, view.release().text()).orElseThrow() : Map.of();
+        Map<String, String> stored = hasMask ? view.keys(file.file()).orElseThrow() : Map.of();
         keys.get().forEach((key, value) -> {
             boolean masked = Secrets.isMasked(file, stored.getOrDefault(key, ""), permissions);
             (masked ? maskedKeys : values).put(key, value);
@@ -79,8 +90,7 @@ public final class FileJson {
 
     /** Returns the file with every secret masked, and the names of the keys that have one. */
     static FileResponse maskedView(Coordinate file, FileView view) {
-        Optional<Map<String, String>> keys =
-                FileService.keys(file, view.release().text()).map(LinkedHashMap::new);
+        Optional<Map<String, String>> keys = view.keys(file.file()).map(LinkedHashMap::new);
         List<String> secretKeys = new ArrayList<>();
         keys.ifPresent(all -> all.replaceAll((key, value) -> {
             String masked = Secrets.mask(value);
@@ -96,9 +106,20 @@ public final class FileJson {
             @Nullable Map<String, String> keys,
             @Nullable Map<String, String> maskedKeys,
             @Nullable List<String> secretKeys) {
-        String text = TextFile.shown(view.release().text());
+        Bytes content = view.release().text();
+        String base64 =
+                view.format() == Format.BINARY ? Base64.getEncoder().encodeToString(content.unsafeArray()) : null;
+        String text = base64 == null ? TextFile.shown(content) : "";
         return new FileResponse(
-                location(file), release(view.release()), view.isCurrent(), text, keys, maskedKeys, secretKeys);
+                location(file),
+                release(view.release()),
+                view.isCurrent(),
+                view.format().word(),
+                text,
+                base64,
+                keys,
+                maskedKeys,
+                secretKeys);
     }
 
     static FileList listing(FileListing listing, Optional<String> cluster) {

@@ -94,7 +94,12 @@ public final class FileRequests {
                 request.path("env"),
                 request.path("app"),
                 request.query("cluster").orElse(Coordinate.DEFAULT_CLUSTER),
-                request.path("file")));
+                fileName(request)));
+    }
+
+    /** Returns the file name of the path, in which a tilde or an encoded slash separates folders. */
+    public static String fileName(Request request) {
+        return checked(() -> Names.requireFile("file", Names.fromSegment(request.path("file"))));
     }
 
     /** Whether the caller wants it done in spite of what speaks against it. */

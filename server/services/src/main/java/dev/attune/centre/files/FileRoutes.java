@@ -14,6 +14,7 @@ import dev.attune.api.files.PublishResponse;
 import dev.attune.api.files.ReleaseList;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -47,6 +48,7 @@ public final class FileRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(FileRequests.publishing(Route.put(FILE, Permission.PUBLISH, "putFile", this::put))
+                .query("format", "also sets the format of the file: properties, yaml, json, toml, xml, text or binary")
                 .body(FileService.TEXT_BYTES_MAX)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts("application/octet-stream")
@@ -128,10 +130,13 @@ public final class FileRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> put(Request request) {
+        Format format = request.query("format")
+                .map(word -> FileRequests.checked(() -> Format.parse(word)))
+                .orElse(null);
 
         return FileRequests.edit(request, files)
-                .thenCompose(edit ->
-                        files.publish(request.principal(), FileRequests.coordinate(request), request.body(), edit))
+                .thenCompose(edit -> files.publish(
+                        request.principal(), FileRequests.coordinate(request), request.body(), edit.withFormat(format)))
                 .thenApply(done -> published(done, FileRequests.warnOfJoinedLines(request)));
     }
 
@@ -208,28 +213,35 @@ public final class FileRoutes implements Routes {
             return files.reveal(
                             request.principal(),
                             file,
-                            view.release(),
+                            view,
                             request.query("key").orElse(""))
-                    .thenApply(plaintext -> plainText(plaintext).header("Cache-Control", "no-store"));
+                    .thenApply(plaintext -> content(view, plaintext).header("Cache-Control", "no-store"));
         if (!secrets.isEmpty() && !secrets.equals("mask"))
             throw FileRequests.invalid("secrets: not understood (expected: mask or reveal)");
         if (!request.header("Accept").orElse("").contains("application/json"))
-            return plainText(view.release().text()).now();
+            return content(view, view.release().text()).now();
         if (request.queryFlag("brief"))
             return Reply.json(200, FileJson.brief(file, view)).now();
         FileResponse json = secrets.isEmpty()
                 ? FileJson.view(
                         file,
                         view,
-                        files.keys(request.principal(), file, view.release().text()),
+                        files.keys(
+                                request.principal(),
+                                file,
+                                view.format(),
+                                view.release().text()),
                         request.principal().rights())
                 : FileJson.maskedView(file, view);
         return Reply.json(200, json).now();
     }
 
-    /** Always plain text, because a stored page must never run in a browser. */
-    private static Reply plainText(Bytes content) {
-        return Reply.bytes(200, "text/plain; charset=utf-8", content);
+    /** Always plain text or bytes, because a stored page must never run in a browser. */
+    private static Reply content(FileView view, Bytes content) {
+        return Reply.bytes(
+                200,
+                view.format() == Format.BINARY ? "application/octet-stream" : "text/plain; charset=utf-8",
+                content);
     }
 
     private CompletableFuture<Reply> list(Request request) {
@@ -268,7 +280,7 @@ public final class FileRoutes implements Routes {
     }
 
     private static Coordinate placed(String environment, String place) {
-        String[] parts = place.split("/", -1);
+        String[] parts = place.split("/", 3);
         if (parts.length != 3) throw FileRequests.invalid("after: not understood (expected: application/cluster/file)");
         return FileRequests.checked(() -> new Coordinate(environment, parts[0], parts[1], parts[2]));
     }

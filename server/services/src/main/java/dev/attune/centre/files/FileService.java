@@ -9,7 +9,7 @@ import dev.attune.centre.secrets.SecretRead;
 import dev.attune.centre.secrets.SecretReadLog;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.format.Documents;
-import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayDraft;
@@ -54,6 +54,7 @@ public final class FileService {
     private final KeyspaceClient reads;
     private final ApplicationListings listings;
     private final FileWrites writes;
+    private final GrayWrites grayWrites;
     private final Secrets secrets;
     private final SecretReadLog secretReads;
 
@@ -63,6 +64,7 @@ public final class FileService {
         this.secrets = writes.secrets();
         this.secretReads = new SecretReadLog(reads, writes.audit());
         this.writes = writes;
+        this.grayWrites = new GrayWrites(writes);
     }
 
     /**
@@ -72,7 +74,7 @@ public final class FileService {
      */
     public CompletableFuture<PublishResult> publish(Principal caller, Coordinate file, Bytes text, Edit edit) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return writes.publish(file, text, writes.draft(caller, edit));
+        return writes.publish(file, text, edit.format(), writes.draft(caller, edit));
     }
 
     /**
@@ -124,19 +126,19 @@ public final class FileService {
     public CompletableFuture<PublishResult> gray(
             Principal caller, Coordinate file, GrayDraft rule, Bytes text, Edit edit) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return writes.gray(file, rule, text, writes.draft(caller, edit));
+        return grayWrites.gray(file, rule, text, writes.draft(caller, edit));
     }
 
     /** Changes who a gray rule is for. */
     public CompletableFuture<Long> regray(Principal caller, Coordinate file, GrayDraft rule, Edit edit) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return writes.updateGrayAudience(file, rule, writes.draft(caller, edit));
+        return grayWrites.updateGrayAudience(file, rule, writes.draft(caller, edit));
     }
 
     /** Ends a gray rule. */
     public CompletableFuture<Long> drop(Principal caller, Coordinate file, String rule, Edit edit) {
         caller.require(file, Verb.RELEASE);
-        return writes.dropGrayRule(file, rule, writes.draft(caller, edit));
+        return grayWrites.dropGrayRule(file, rule, writes.draft(caller, edit));
     }
 
     /**
@@ -146,7 +148,7 @@ public final class FileService {
      */
     public CompletableFuture<Long> promote(Principal caller, Coordinate file, String rule, boolean force, Edit edit) {
         caller.require(file, Verb.RELEASE);
-        return writes.promote(file, rule, force, writes.draft(caller, edit));
+        return grayWrites.promote(file, rule, force, writes.draft(caller, edit));
     }
 
     /**
@@ -203,8 +205,9 @@ public final class FileService {
         caller.require(file, Verb.READ);
         return pointer(file, level).thenCompose(found -> {
             Pointer pointer = found.pointer.filter(p -> !p.isDeleted()).orElseThrow(() -> FilePlanner.notFound(file));
-            return release(file, pointer.stable(), found.revision)
-                    .thenApply(release -> new FileView(release, pointer, found.revision));
+            return stored(file, pointer.stable(), found.revision)
+                    .thenApply(stored ->
+                            new FileView(stored.release(), stored.formatOf(file.file()), pointer, found.revision));
         });
     }
 
@@ -213,8 +216,9 @@ public final class FileService {
         caller.require(file, Verb.READ);
         return pointer(file, level).thenCompose(found -> {
             Pointer pointer = found.pointer.orElseThrow(() -> FilePlanner.notFound(file));
-            return release(file, number, found.revision)
-                    .thenApply(release -> new FileView(release, pointer, found.revision));
+            return stored(file, number, found.revision)
+                    .thenApply(stored ->
+                            new FileView(stored.release(), stored.formatOf(file.file()), pointer, found.revision));
         });
     }
 
@@ -223,9 +227,9 @@ public final class FileService {
      *
      * @throws AttuneException {@code FAILED_PRECONDITION} when the caller may see a value and this node lacks its key
      */
-    public Optional<Map<String, String>> keys(Principal caller, Coordinate file, Bytes text) {
+    public Optional<Map<String, String>> keys(Principal caller, Coordinate file, Format format, Bytes text) {
         caller.require(file, Verb.READ);
-        return keys(file, text).map(keys -> {
+        return Documents.findKeys(file.file(), format, text).map(keys -> {
             Map<String, String> revealed = secrets.revealed(file, keys, caller.rights());
             List<String> read = Secrets.findReadableKeys(file, keys, caller.rights());
             if (!read.isEmpty()) secretReads.recordIfEnabled(caller, List.of(new SecretRead(file, 0, read)));
@@ -239,19 +243,19 @@ public final class FileService {
      *
      * @param key empty for the whole content
      */
-    public CompletableFuture<Bytes> reveal(Principal caller, Coordinate file, Release release, String key) {
+    public CompletableFuture<Bytes> reveal(Principal caller, Coordinate file, FileView view, String key) {
         caller.require(file, Verb.READ_SECRET);
         return writes.runOnWorker(() -> {
             Bytes plaintext = key.isEmpty()
-                    ? secrets.revealContent(file, release.text(), caller.rights())
-                    : Bytes.utf8(secrets.reveal(file, valueOf(file, release, key), caller.rights()));
-            SecretRead read = new SecretRead(file, release.number(), key.isEmpty() ? List.of() : List.of(key));
+                    ? secrets.revealContent(file, view.format(), view.release().text(), caller.rights())
+                    : Bytes.utf8(secrets.reveal(file, valueOf(file, view, key), caller.rights()));
+            SecretRead read = new SecretRead(file, view.release().number(), key.isEmpty() ? List.of() : List.of(key));
             return secretReads.record(caller, read).thenApply(recorded -> plaintext);
         });
     }
 
-    private static String valueOf(Coordinate file, Release release, String key) {
-        return keys(file, release.text())
+    private static String valueOf(Coordinate file, FileView view, String key) {
+        return view.keys(file.file())
                 .map(keys -> keys.get(key))
                 .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, file + " has no such key."));
     }
@@ -280,15 +284,6 @@ public final class FileService {
         }
     }
 
-    static Optional<Map<String, String>> keys(Coordinate file, Bytes text) {
-        try {
-            return Optional.ofNullable(Documents.keys(file.file(), text));
-        } catch (InvalidDocumentException e) {
-            // Written before the present rules: readable as text all the same.
-            return Optional.empty();
-        }
-    }
-
     /**
      * What differs between two releases, by line and by key; secret values are shown as they are sealed.
      *
@@ -300,11 +295,10 @@ public final class FileService {
         CompletableFuture<FileView> newer = to == 0 ? read(caller, file, level) : read(caller, file, to, level);
         return newer.thenCompose(after -> {
             long older = from > 0 ? from : after.release().parent();
-            CompletableFuture<Bytes> before = older == 0
-                    ? CompletableFuture.completedFuture(Bytes.EMPTY)
-                    : read(caller, file, older, level)
-                            .thenApply(view -> view.release().text());
-            return before.thenApplyAsync(text -> ReleaseDiff.between(file, older, text, after), writes.workers());
+            CompletableFuture<Optional<FileView>> before = older == 0
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : read(caller, file, older, level).thenApply(Optional::of);
+            return before.thenApplyAsync(view -> ReleaseDiff.between(file, older, view, after), writes.workers());
         });
     }
 
@@ -355,18 +349,27 @@ public final class FileService {
         long start = Math.max(1, end - limit);
         List<T> releases = new ArrayList<>();
         Set<Long> gray = new HashSet<>();
+        Map<Long, Format> formats = new HashMap<>();
         ReleaseOutcomes outcomes = new ReleaseOutcomes(file, pointer);
         Map<Long, String> rules = new HashMap<>();
         for (GrayRule rule : pointer.gray()) rules.putIfAbsent(rule.release(), rule.name());
         return reads.each(FileKeys.releases(file, start, end), limit, ReadLevel.atLeast(found.revision), each -> {
                     StoredRelease stored = StoredRelease.decode(each);
                     outcomes.add(stored);
+                    formats.put(stored.release().number(), stored.formatOf(file.file()));
                     releases.add(0, keep.apply(stored.release()));
                     if (stored.gray()) gray.add(stored.release().number());
                 })
                 .thenCompose(read -> outcomes.resolve(reads, ReadLevel.atLeast(found.revision)))
                 .thenApply(resolved -> new ReleasePage<>(
-                        releases, gray, resolved, rules, pointer.stable(), start > 1 ? start : 0, found.revision));
+                        releases,
+                        gray,
+                        resolved,
+                        rules,
+                        formats,
+                        pointer.stable(),
+                        start > 1 ? start : 0,
+                        found.revision));
     }
 
     /** The environments that have, or had, files and of which the caller may see any. */

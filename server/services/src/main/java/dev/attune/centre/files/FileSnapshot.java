@@ -2,6 +2,7 @@ package dev.attune.centre.files;
 
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.EnvironmentSettings;
@@ -69,6 +70,19 @@ record FileSnapshot(
 
     private static long revision(@Nullable KeyValue found) {
         return found == null ? 0 : found.modRevision();
+    }
+
+    /** Returns the format of the next release. */
+    Format format() {
+        return settings.formatOf(file.file());
+    }
+
+    /** Returns the snapshot as if the settings declared a format; unchanged for null. */
+    FileSnapshot withFormat(@Nullable Format declared) {
+        if (declared == null || declared == format()) return this;
+        String word = declared.requireAllowedFor(file.file()) == Format.of(file.file()) ? "" : declared.word();
+        FileSettings wanted = FileRequests.checked(() -> settings.withFormat(word));
+        return new FileSnapshot(file, pointer, wanted, environment, unchanged, level, revision);
     }
 
     /** The file as it is; fails with {@code NOT_FOUND} when there is none. */

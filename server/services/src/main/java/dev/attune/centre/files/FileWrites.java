@@ -13,14 +13,15 @@ import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.config.release.Draft;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
-import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -30,6 +31,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,28 +105,50 @@ public final class FileWrites {
         this.policyCheck = new PolicyCheck(this, inForce, schemas);
     }
 
-    CompletableFuture<PublishResult> publish(Coordinate file, Bytes given, Draft draft) {
-        return runOnWorker(() -> {
-            Document text = parseAndEncrypt(file, given);
-            // An author who names the base release has seen the tuned values.
-            if (draft.baseRelease() != Draft.ANY_BASE)
-                return change(file, snapshot -> publishPlan(snapshot, text, draft));
-            List<TunedKey> kept = new ArrayList<>();
-            return change(file, snapshot -> declared.findTuned(snapshot).thenCompose(tuned -> {
-                        kept.clear();
-                        kept.addAll(TunedKey.unchangedIn(file, text.bytes(), tuned));
-                        return publishPlan(
-                                snapshot,
-                                kept.isEmpty() ? text : planner.read(file, TunedKey.merge(file, text.bytes(), kept)),
-                                draft);
-                    }))
-                    .thenApply(result -> result.withTuned(kept));
-        });
+    /** Releases a content. A format other than null is stored in the file's settings by the same transaction. */
+    CompletableFuture<PublishResult> publish(Coordinate file, Bytes given, @Nullable Format format, Draft draft) {
+        Function<FileSnapshot, CompletableFuture<Document>> parser = createParser(given);
+        List<TunedKey> kept = new ArrayList<>();
+        return change(file, stored -> {
+                    FileSnapshot snapshot = stored.withFormat(format);
+                    Operation setting = snapshot.format() == stored.format()
+                            ? null
+                            : Operation.Put.of(
+                                    FileSettings.key(file.environment(), file.application(), file.file()),
+                                    snapshot.settings().encode());
+                    return parser.apply(snapshot).thenCompose(text -> {
+                        // An author who names the base release has seen the tuned values.
+                        if (draft.baseRelease() != Draft.ANY_BASE || text.format() != Format.of(file.file()))
+                            return publishPlan(snapshot, text, setting, draft);
+                        return declared.findTuned(snapshot).thenCompose(tuned -> {
+                            kept.clear();
+                            kept.addAll(TunedKey.unchangedIn(file, text.bytes(), tuned));
+                            return publishPlan(
+                                    snapshot,
+                                    kept.isEmpty()
+                                            ? text
+                                            : planner.read(
+                                                    file, text.format(), TunedKey.merge(file, text.bytes(), kept)),
+                                    setting,
+                                    draft);
+                        });
+                    });
+                })
+                .thenApply(result -> result.withTuned(kept));
     }
 
     /** Returns the keys of a file whose current values were set by policies. */
     public CompletableFuture<List<TunedKey>> findTunedKeys(Coordinate file) {
         return snapshot(file).thenCompose(declared::findTuned);
+    }
+
+    /** Returns a parser for the attempts of one write. It parses again only if the format has changed. */
+    Function<FileSnapshot, CompletableFuture<Document>> createParser(Bytes content) {
+        Map<Format, CompletableFuture<Document>> parsed = new EnumMap<>(Format.class);
+        return snapshot -> parsed.computeIfAbsent(
+                snapshot.format(),
+                format -> CompletableFuture.supplyAsync(
+                        () -> parseAndEncrypt(snapshot.file(), format, content), workers));
     }
 
     /** For work on texts, which may take long. */
@@ -138,19 +162,21 @@ public final class FileWrites {
     }
 
     /** Parses a new content and encrypts its marked secrets. */
-    Document parseAndEncrypt(Coordinate file, Bytes content) {
+    Document parseAndEncrypt(Coordinate file, Format format, Bytes content) {
         planner.requireSize(content);
-        Document document = secrets.encrypt(file, content);
+        Document document = secrets.encrypt(file, format, content);
         planner.requireSize(document.bytes());
         return document;
     }
 
-    private CompletableFuture<FilePlan> publishPlan(FileSnapshot snapshot, Document text, Draft draft) {
+    private CompletableFuture<FilePlan> publishPlan(
+            FileSnapshot snapshot, Document text, @Nullable Operation setting, Draft draft) {
         return gate.admitContent(snapshot, text, ReferenceBinder.Pending.NOTHING, draft, Clearance.NONE)
                 .thenCompose(bound -> {
                     TxnAttachments also = bound.with(auditRecord(snapshot, draft, "file.publish", ""));
+                    if (setting != null) also = also.with(setting).withFormatChange();
                     FilePlan plan = planner.publish(snapshot.file(), snapshot.pointer(), text, also, draft);
-                    return skipIfUnchanged(snapshot, text.bytes(), bound, plan);
+                    return skipIfUnchanged(snapshot, text.bytes(), also, plan);
                 });
     }
 
@@ -159,6 +185,7 @@ public final class FileWrites {
             FileSnapshot snapshot, Bytes text, TxnAttachments bound, FilePlan plan) {
         Pointer pointer = snapshot.pointer().filter(p -> !p.isDeleted()).orElse(null);
         if (!(plan instanceof FilePlan.Publish)
+                || bound.changesFormat()
                 || pointer == null
                 || !pointer.sha256().equals(Digests.sha256(text))) return CompletableFuture.completedFuture(plan);
         return readRelease(snapshot, pointer.stable())
@@ -242,13 +269,8 @@ public final class FileWrites {
     /** With its secret values in the clear, when there is a schema that asks how they look. */
     private Document decryptSecrets(FileSnapshot snapshot, Document text) {
         if (snapshot.settings().schema().isEmpty()) return text;
-        Bytes open = decryptSecrets(snapshot.file(), text.bytes());
-        return open.equals(text.bytes()) ? text : Document.read(text.file(), open);
-    }
-
-    /** A text with its secret values in the clear. */
-    Bytes decryptSecrets(Coordinate file, Bytes text) {
-        return secrets.decryptForChecks(file, text);
+        Bytes open = secrets.decryptForChecks(snapshot.file(), text.format(), text.bytes());
+        return open.equals(text.bytes()) ? text : text.withContent(open);
     }
 
     /** What a write to a file rests on. */
@@ -258,21 +280,26 @@ public final class FileWrites {
 
     /** The current text of a file with these keys changed, and secret values sealed. */
     public CompletableFuture<Bytes> withKeys(Coordinate file, Map<String, String> keys) {
-        return snapshot(file)
-                .thenCompose(
-                        snapshot -> readRelease(snapshot, snapshot.present().stable()))
+        return snapshot(file).thenCompose(snapshot -> readRelease(
+                        snapshot, snapshot.present().stable())
                 .thenApply(now -> {
                     Bytes text = now.release().text();
                     for (Map.Entry<String, String> each : keys.entrySet())
-                        text = SecretMarks.setKeepingSecret(file.file(), text, each.getKey(), each.getValue());
-                    return parseAndEncrypt(file, text).bytes();
-                });
+                        text = SecretMarks.setKeepingSecret(
+                                Document.stored(file.file(), snapshot.format(), text), each.getKey(), each.getValue());
+                    return parseAndEncrypt(file, snapshot.format(), text).bytes();
+                }));
+    }
+
+    /** Completes, on a worker, with the format of the file's next release. */
+    public CompletableFuture<Format> readFormat(Coordinate file) {
+        return snapshot(file).thenApplyAsync(FileSnapshot::format, workers);
     }
 
     /** Returns one content of a change or rollout with its secrets encrypted. A failure names the file. */
-    public Bytes encryptSecrets(Coordinate file, Bytes text) {
+    public Bytes encryptSecrets(Coordinate file, Format format, Bytes text) {
         try {
-            return parseAndEncrypt(file, text).bytes();
+            return parseAndEncrypt(file, format, text).bytes();
         } catch (AttuneException e) {
             throw new AttuneException(e.code(), file + ": " + e.getMessage(), e);
         }
@@ -283,7 +310,11 @@ public final class FileWrites {
         return change(file, snapshot -> readRelease(snapshot, snapshot.present().stable())
                 .thenCompose(now -> publishPlan(
                         snapshot,
-                        planner.read(file, secrets.reencrypt(file, now.release().text())),
+                        planner.read(
+                                file,
+                                now.formatOf(file.file()),
+                                secrets.reencrypt(file, now.release().text())),
+                        null,
                         draft)));
     }
 
@@ -299,11 +330,11 @@ public final class FileWrites {
     CompletableFuture<PublishResult> edit(Coordinate file, String key, @Nullable String value, Draft draft) {
         return change(file, snapshot -> readRelease(snapshot, snapshot.present().stable())
                 .thenCompose(now -> {
-                    Bytes old = now.release().text();
-                    Bytes text = value == null
-                            ? KeyEdits.remove(file.file(), old, key)
-                            : SecretMarks.setKeepingSecret(file.file(), old, key, value);
-                    return publishPlan(snapshot, parseAndEncrypt(file, text), draft);
+                    Document old = Document.stored(
+                            file.file(), snapshot.format(), now.release().text());
+                    Bytes text =
+                            value == null ? KeyEdits.remove(old, key) : SecretMarks.setKeepingSecret(old, key, value);
+                    return publishPlan(snapshot, parseAndEncrypt(file, snapshot.format(), text), null, draft);
                 }));
     }
 
@@ -330,77 +361,20 @@ public final class FileWrites {
                 (plan, revision) -> CompletableFuture.completedFuture(revision));
     }
 
-    /** Releases {@code text} to the instances of a gray rule only. */
-    CompletableFuture<PublishResult> gray(Coordinate file, GrayDraft rule, Bytes given, Draft draft) {
-        return runOnWorker(() -> {
-            Document text = parseAndEncrypt(file, given);
-            return change(file, snapshot -> grayPlan(snapshot, rule, text, draft));
-        });
-    }
-
-    private CompletableFuture<FilePlan> grayPlan(FileSnapshot snapshot, GrayDraft rule, Document text, Draft draft) {
-
-        Coordinate file = snapshot.file();
-        Operation record = audit.record(draft.author(), "gray.publish", file + " " + rule.name(), draft.message());
-        return gate.admitContent(snapshot, text, ReferenceBinder.Pending.NOTHING, draft, Clearance.NONE)
-                .thenApply(bound -> planner.gray(file, snapshot.pointer(), text, rule, bound.with(record), draft));
-    }
-
-    /** Changes who a gray rule is for. */
-    CompletableFuture<Long> updateGrayAudience(Coordinate file, GrayDraft rule, Draft draft) {
-        return move(file, snapshot -> gate.admitAudience(snapshot, rule.name(), rule, draft)
-                .thenApply(admitted -> planner.regray(
-                        file,
-                        snapshot.present(),
-                        rule,
-                        auditAttachments(snapshot, draft, "gray.change", rule.name()),
-                        draft)));
-    }
-
-    /** Ends a gray rule. */
-    CompletableFuture<Long> dropGrayRule(Coordinate file, String rule, Draft draft) {
-        return move(file, snapshot -> gate.admitAudience(snapshot, rule, null, draft)
-                .thenApply(admitted -> planner.drop(
-                        file, snapshot.present(), rule, auditAttachments(snapshot, draft, "gray.drop", rule), draft)));
-    }
-
-    /**
-     * Gives the release of a gray rule to everybody.
-     *
-     * @param force also when that undoes what was released to everybody since the rule was set
-     */
-    CompletableFuture<Long> promote(Coordinate file, String rule, boolean force, Draft draft) {
-        return move(file, snapshot -> {
-            Pointer pointer = snapshot.present();
-            Operation record = auditRecord(snapshot, draft, "gray.promote", rule);
-            return readRelease(snapshot, FilePlanner.rule(file, pointer, rule).release())
-                    .thenCompose(stored -> gate.admitContent(
-                                    snapshot,
-                                    Document.stored(
-                                            file.file(), stored.release().text()),
-                                    ReferenceBinder.Pending.NOTHING,
-                                    draft,
-                                    Clearance.NONE)
-                            .thenApply(admitted -> planner.promote(
-                                    file, pointer, rule, stored.release(), force, admitted.with(record), draft)));
-        });
-    }
-
-    private TxnAttachments auditAttachments(FileSnapshot snapshot, Draft draft, String action, String about) {
+    TxnAttachments auditAttachments(FileSnapshot snapshot, Draft draft, String action, String about) {
         return new TxnAttachments(snapshot.unchanged(), List.of(auditRecord(snapshot, draft, action, about)));
     }
 
-    private Operation auditRecord(FileSnapshot snapshot, Draft draft, String action, String about) {
+    Operation auditRecord(FileSnapshot snapshot, Draft draft, String action, String about) {
         String target = about.isEmpty() ? snapshot.file().toString() : snapshot.file() + " " + about;
         return audit.record(draft.author(), action, target, draft.message());
     }
 
-    private CompletableFuture<Long> move(Coordinate file, Function<FileSnapshot, CompletableFuture<FilePlan>> plan) {
+    CompletableFuture<Long> move(Coordinate file, Function<FileSnapshot, CompletableFuture<FilePlan>> plan) {
         return run(file, plan, (done, revision) -> CompletableFuture.completedFuture(revision));
     }
 
-    private CompletableFuture<PublishResult> change(
-            Coordinate file, Function<FileSnapshot, CompletableFuture<FilePlan>> plan) {
+    CompletableFuture<PublishResult> change(Coordinate file, Function<FileSnapshot, CompletableFuture<FilePlan>> plan) {
         return run(file, plan, (done, revision) -> {
             if (done instanceof FilePlan.Publish made)
                 return bindings.unknown(file, made.open(), ReadLevel.atLeast(revision))

@@ -2,7 +2,8 @@ package dev.attune.centre.files;
 
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
-import dev.attune.config.format.Documents;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
@@ -115,7 +116,7 @@ final class Importers {
             for (KeyValue each : found) {
                 Coordinate at = FileKeys.parse(each.key()).file();
                 Bytes text = search.instead.get(at);
-                if (text != null) look(search, at, text);
+                if (text != null) look(search, at, Format.of(at.file()), text);
                 // A reader in another cluster has a file of its own.
                 else if (!at.equals(search.file) && mayRead(at, search.file))
                     for (long number : Pointer.decode(each).served()) {
@@ -126,11 +127,13 @@ final class Importers {
             return reads.keys(releases, search.level).thenAccept(texts -> {
                 for (int i = 0; i < files.size(); i++) {
                     KeyValue stored = texts.get(i);
-                    if (stored != null)
-                        look(
-                                search,
-                                files.get(i),
-                                StoredRelease.decode(stored).release().text());
+                    if (stored == null) continue;
+                    StoredRelease release = StoredRelease.decode(stored);
+                    look(
+                            search,
+                            files.get(i),
+                            release.formatOf(files.get(i).file()),
+                            release.release().text());
                 }
             });
         });
@@ -141,12 +144,12 @@ final class Importers {
                 || Lookup.order(reader.cluster(), "").contains(file.cluster());
     }
 
-    private static void look(Search search, Coordinate at, Bytes text) {
+    private static void look(Search search, Coordinate at, Format format, Bytes text) {
         FileName wanted = new FileName(search.file.application(), search.file.file());
         // Most texts do not hold its name, and need not be read.
         if (text.isEmpty() || !text.toUtf8().contains(wanted.file())) return;
         try {
-            Map<String, String> keys = Documents.keys(at.file(), text);
+            Map<String, String> keys = Document.stored(at.file(), format, text).keys();
             if (keys != null && Imports.of(at.application(), keys).contains(wanted)) search.found.add(at.toString());
         } catch (InvalidDocumentException | IllegalArgumentException e) {
             // Written before imports were checked: nobody gets anything by way of it.

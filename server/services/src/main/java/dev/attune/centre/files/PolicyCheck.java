@@ -5,6 +5,7 @@ import dev.attune.centre.policies.PolicyFiles;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.config.resolve.Layer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -131,6 +132,11 @@ final class PolicyCheck {
     }
 
     private CompletableFuture<Void> values(FileSnapshot target, TuningPolicy policy, Bytes text) {
+        if (target.format() != Format.of(target.file().file()))
+            throw invalid(
+                    policy,
+                    "file: " + target.file().file()
+                            + " has a declared format (expected: a file whose suffix selects its format)");
         Map<String, String> keys = Documents.keys(target.file().file(), text);
         if (keys == null)
             throw invalid(policy, "file: " + target.file().file() + " has no keys (expected: not plain text)");

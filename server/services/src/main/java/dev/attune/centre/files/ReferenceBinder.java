@@ -3,7 +3,6 @@ package dev.attune.centre.files;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.Document;
-import dev.attune.config.format.Documents;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
@@ -139,9 +138,7 @@ final class ReferenceBinder {
 
     private static Layer layer(Coordinate place, KeyValue stored) {
         StoredRelease release = StoredRelease.decode(stored);
-        Map<String, String> found =
-                Documents.keys(place.file(), release.release().text());
-        Map<String, String> keys = found == null ? Map.of() : found;
+        Map<String, String> keys = release.keys(place.file());
         return Layer.of(place, release.release().number(), keys, release.pieces(keys.values()), release.fixed());
     }
 

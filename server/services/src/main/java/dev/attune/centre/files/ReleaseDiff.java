@@ -1,13 +1,14 @@
 package dev.attune.centre.files;
 
 import dev.attune.config.diff.KeyDiff;
-import dev.attune.model.Bytes;
+import dev.attune.config.format.Format;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.diff.LineDiff;
 import dev.attune.model.text.TextFile;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -23,17 +24,22 @@ public record ReleaseDiff(
         lines = List.copyOf(lines);
     }
 
-    static ReleaseDiff between(Coordinate file, long from, Bytes before, FileView after) {
+    static ReleaseDiff between(Coordinate file, long from, Optional<FileView> before, FileView after) {
         Release release = after.release();
         return new ReleaseDiff(
                 from,
                 release.number(),
-                LineDiff.between(TextFile.shown(before), TextFile.shown(release.text())),
-                () -> KeyDiff.between(keys(file, before), keys(file, release.text())),
+                LineDiff.between(before.map(ReleaseDiff::describe).orElse(""), describe(after)),
+                () -> KeyDiff.between(
+                        before.flatMap(view -> view.keys(file.file())).orElse(Map.of()),
+                        after.keys(file.file()).orElse(Map.of())),
                 after.revision());
     }
 
-    private static Map<String, String> keys(Coordinate file, Bytes text) {
-        return text.isEmpty() ? Map.of() : FileService.keys(file, text).orElse(Map.of());
+    private static String describe(FileView view) {
+        Release release = view.release();
+        return view.format() == Format.BINARY
+                ? "binary, " + release.text().size() + " bytes, SHA-256 " + release.sha256()
+                : TextFile.shown(release.text());
     }
 }

@@ -3,6 +3,7 @@ package dev.attune.centre.files;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.UnusableSecrets;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.config.release.Draft;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayDraft;
@@ -16,6 +17,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Audience;
+import dev.attune.model.config.Digests;
 import dev.attune.model.text.TextFile;
 import java.util.Collections;
 import java.util.List;
@@ -63,9 +65,21 @@ final class ReleaseGate {
             ReferenceBinder.Pending pending,
             Draft draft,
             Clearance clearance) {
-        return requireAllowed(snapshot, content.bytes(), draft, clearance)
+        return requireAllowed(snapshot, content, draft, clearance)
                 .thenCompose(allowed -> requireUsableSecrets(snapshot, content))
-                .thenCompose(usable -> writes.validateAndBind(snapshot, content, pending));
+                .thenCompose(usable -> writes.validateAndBind(snapshot, content, pending))
+                .thenCompose(bound -> noteFormatChange(snapshot, content.format(), content.bytes(), bound));
+    }
+
+    /** The same bytes in another format give instances other keys, so they are a new release. */
+    private CompletableFuture<TxnAttachments> noteFormatChange(
+            FileSnapshot snapshot, Format format, Bytes content, TxnAttachments bound) {
+        Pointer pointer = snapshot.pointer().filter(each -> !each.isDeleted()).orElse(null);
+        if (pointer == null || !pointer.sha256().equals(Digests.sha256(content)))
+            return CompletableFuture.completedFuture(bound);
+        return writes.readRelease(snapshot, pointer.stable())
+                .thenApply(current ->
+                        current.formatOf(snapshot.file().file()) == format ? bound : bound.withFormatChange());
     }
 
     /** Admits the deletion of a file. */
@@ -82,9 +96,12 @@ final class ReleaseGate {
                 .resolve(writes.keyspaceClient(), ReadLevel.atLeast(snapshot.revision()))
                 .thenCompose(outcomes -> {
                     if (Objects.requireNonNull(outcomes.get(number)).wasCurrent())
-                        return CompletableFuture.completedFuture(new TxnAttachments(snapshot.unchanged(), List.of()));
-                    Document content = Document.stored(
-                            snapshot.file().file(), stored.release().text());
+                        return noteFormatChange(
+                                snapshot,
+                                stored.formatOf(snapshot.file().file()),
+                                stored.release().text(),
+                                new TxnAttachments(snapshot.unchanged(), List.of()));
+                    Document content = stored.parse(snapshot.file().file());
                     return admitContent(snapshot, content, ReferenceBinder.Pending.NOTHING, draft, clearance)
                             .exceptionally(failure -> {
                                 throw explain(
@@ -115,7 +132,7 @@ final class ReleaseGate {
         return writes.readRelease(snapshot, rule.release())
                 .thenCompose(stored -> admitContent(
                         snapshot,
-                        Document.stored(snapshot.file().file(), stored.release().text()),
+                        stored.parse(snapshot.file().file()),
                         ReferenceBinder.Pending.NOTHING,
                         draft,
                         Clearance.NONE))
@@ -165,18 +182,20 @@ final class ReleaseGate {
     static void admitSettings(FileSnapshot snapshot, FileSettings wanted, long nowMillis) {
         FileSettings now = snapshot.settings();
         boolean dropsSchema = !now.schema().isEmpty() && !now.schema().equals(wanted.schema());
-        if (!dropsSchema && now.shared() == wanted.shared()) return;
+        boolean sameFormat =
+                snapshot.format() == wanted.formatOf(snapshot.file().file());
+        if (!dropsSchema && sameFormat && now.shared() == wanted.shared()) return;
         snapshot.environment().requireNotFrozen(nowMillis);
         if (snapshot.environment().approvals() > 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "environment " + snapshot.file().environment()
                             + " requires approvals, so only its administrators may"
-                            + " replace the schema of a file or change whether the file is public");
+                            + " replace the schema of a file, change its format or change whether the file is public");
     }
 
     private CompletableFuture<Void> requireAllowed(
-            FileSnapshot snapshot, @Nullable Bytes content, Draft draft, Clearance clearance) {
+            FileSnapshot snapshot, @Nullable Document content, Draft draft, Clearance clearance) {
         try {
             if (!clearance.approved) requireDirectWrites(snapshot, draft);
         } catch (AttuneException e) {

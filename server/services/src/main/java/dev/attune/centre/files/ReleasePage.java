@@ -1,5 +1,6 @@
 package dev.attune.centre.files;
 
+import dev.attune.config.format.Format;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.Set;
  * @param gray numbers of those that were released to the instances of a gray rule only
  * @param outcomes whether each release was ever current, by its number
  * @param rules the gray rule that gives a release now, by its number
+ * @param formats the format of each release, by its number
  * @param current number of the current release, 0 when the file is deleted
  * @param before where the next page begins: the number to ask for releases before; 0 when this is the last page
  * @param revision the store's revision of the read
@@ -20,6 +22,7 @@ public record ReleasePage<T>(
         Set<Long> gray,
         Map<Long, ReleaseOutcome> outcomes,
         Map<Long, String> rules,
+        Map<Long, Format> formats,
         long current,
         long before,
         long revision) {
@@ -28,5 +31,6 @@ public record ReleasePage<T>(
         gray = Set.copyOf(gray);
         outcomes = Map.copyOf(outcomes);
         rules = Map.copyOf(rules);
+        formats = Map.copyOf(formats);
     }
 }

@@ -3,7 +3,10 @@ package dev.attune.centre.files;
 import dev.attune.centre.policies.GuardTexts;
 import dev.attune.centre.policies.PolicyFiles;
 import dev.attune.centre.policies.PolicyRollout;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
+import dev.attune.config.release.Pointer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -40,8 +43,8 @@ final class RolloutRules {
      *
      * @param text that becomes the file's; null to delete it
      */
-    CompletableFuture<Void> requireNone(FileSnapshot snapshot, @Nullable Bytes text) {
-        return of(snapshot, text)
+    CompletableFuture<Void> requireNone(FileSnapshot snapshot, @Nullable Document text) {
+        return (text == null ? of(snapshot, snapshot.format(), null) : of(snapshot, text.format(), text.bytes()))
                 .thenAccept(found -> found.ifPresent(by -> {
                     throw new AttuneException(
                             ErrorCode.FAILED_PRECONDITION,
@@ -52,7 +55,7 @@ final class RolloutRules {
     }
 
     /** The policy that the change of a file goes by: the most careful one of those that name a key which it changes. */
-    CompletableFuture<Optional<PolicyRollout>> of(FileSnapshot snapshot, @Nullable Bytes text) {
+    CompletableFuture<Optional<PolicyRollout>> of(FileSnapshot snapshot, Format format, @Nullable Bytes text) {
         Coordinate file = snapshot.file();
         return policies.of(file.environment(), file.application(), file.cluster(), snapshot.level())
                 .thenCompose(found -> {
@@ -60,14 +63,21 @@ final class RolloutRules {
                             found.stream().map(PolicyFiles.Found::policy).toList();
                     if (all.stream().noneMatch(RolloutPolicy.class::isInstance))
                         return CompletableFuture.completedFuture(Optional.empty());
-                    return writes.readCurrentContent(snapshot)
-                            .thenApply(former -> byMostCareful(all, changed(file, former, text)));
+                    Map<String, String> after = keys(file, format, text == null ? Bytes.EMPTY : text);
+                    return readCurrentKeys(snapshot).thenApply(before -> byMostCareful(all, changed(before, after)));
                 });
     }
 
-    private NavigableSet<String> changed(Coordinate file, Bytes former, @Nullable Bytes text) {
-        Map<String, String> before = keys(file, former);
-        Map<String, String> after = keys(file, text == null ? Bytes.EMPTY : text);
+    private CompletableFuture<Map<String, String>> readCurrentKeys(FileSnapshot snapshot) {
+        Coordinate file = snapshot.file();
+        long current = snapshot.pointer().map(Pointer::stable).orElse(0L);
+        if (current == 0) return CompletableFuture.completedFuture(Map.of());
+        return writes.readRelease(snapshot, current)
+                .thenApply(stored -> keys(
+                        file, stored.formatOf(file.file()), stored.release().text()));
+    }
+
+    private static NavigableSet<String> changed(Map<String, String> before, Map<String, String> after) {
         NavigableSet<String> changed = new TreeSet<>();
         before.forEach((key, value) -> {
             if (!Objects.equals(value, after.get(key))) changed.add(key);
@@ -77,10 +87,9 @@ final class RolloutRules {
     }
 
     /** With secret values in the clear: sealed anew, one is another text and the same value. */
-    private Map<String, String> keys(Coordinate file, Bytes text) {
-        Map<String, String> keys =
-                text.isEmpty() ? null : Documents.keys(file.file(), writes.decryptSecrets(file, text));
-        return keys == null ? Map.of() : keys;
+    private Map<String, String> keys(Coordinate file, Format format, Bytes text) {
+        return Documents.findKeys(file.file(), format, writes.secrets().decryptForChecks(file, format, text))
+                .orElse(Map.of());
     }
 
     private static Optional<PolicyRollout> byMostCareful(List<Policy> all, NavigableSet<String> changed) {

@@ -2,6 +2,7 @@ package dev.attune.centre.files;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.settings.EnvironmentSettingsRequest;
 import dev.attune.api.settings.EnvironmentSettingsResponse;
 import dev.attune.api.settings.FileSettingsRequest;
@@ -12,6 +13,7 @@ import dev.attune.config.settings.TuningBudgets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts settings to and from the records of the REST API. An invalid request throws {@link IllegalArgumentException}. */
@@ -19,7 +21,13 @@ public final class SettingsJson {
     private SettingsJson() {}
 
     public static FileSettingsResponse toResponse(FileSettings settings) {
-        return new FileSettingsResponse(settings.shared(), settings.owner(), settings.tags(), settings.schema());
+        return new FileSettingsResponse(
+                settings.shared(),
+                settings.owner(),
+                settings.tags(),
+                settings.schema(),
+                ApiValues.emptyToNull(settings.format()),
+                ApiValues.emptyToNull(settings.environmentKeys()));
     }
 
     public static EnvironmentSettingsResponse toResponse(EnvironmentSettings settings) {
@@ -39,8 +47,15 @@ public final class SettingsJson {
                 settings.approvals(), freezes, settings.keepReleases(), settings.keepDays(), tuning);
     }
 
-    public static FileSettings toSettings(FileSettingsRequest body) {
-        return new FileSettings(Boolean.TRUE.equals(body.shared()), body.owner(), body.tags(), body.schema());
+    /** Keeps the current value of the settings that an older client does not know and so does not send. */
+    public static FileSettings toSettings(FileSettingsRequest body, FileSettings current) {
+        return new FileSettings(
+                Boolean.TRUE.equals(body.shared()),
+                body.owner(),
+                body.tags(),
+                body.schema(),
+                Objects.requireNonNullElse(body.format(), current.format()),
+                Objects.requireNonNullElse(body.environmentKeys(), current.environmentKeys()));
     }
 
     public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body) {

@@ -55,21 +55,22 @@ public final class SettingsRoutes implements Routes {
                         request.principal(),
                         FileRequests.name("environment", request.path("env")),
                         FileRequests.name("application", request.path("app")),
-                        FileRequests.name("file", request.path("file")))
+                        FileRequests.fileName(request))
                 .thenApply(found -> Reply.json(200, SettingsJson.toResponse(found)));
     }
 
     private CompletableFuture<Reply> putFile(Request request) {
         FileSettingsRequest body = request.json(FileSettingsRequest.class);
-        FileSettings wanted = FileRequests.checked(() -> SettingsJson.toSettings(body));
-        return settings.put(
-                        request.principal(),
-                        FileRequests.name("environment", request.path("env")),
-                        FileRequests.name("application", request.path("app")),
-                        FileRequests.name("file", request.path("file")),
-                        wanted)
-                .thenApply(revision ->
-                        Reply.json(200, SettingsJson.toResponse(wanted)).revision(revision));
+        String environment = FileRequests.name("environment", request.path("env"));
+        String application = FileRequests.name("application", request.path("app"));
+        String file = FileRequests.fileName(request);
+        return settings.file(request.principal(), environment, application, file)
+                .thenCompose(current -> {
+                    FileSettings wanted = FileRequests.checked(() -> SettingsJson.toSettings(body, current));
+                    return settings.put(request.principal(), environment, application, file, wanted)
+                            .thenApply(revision -> Reply.json(200, SettingsJson.toResponse(wanted))
+                                    .revision(revision));
+                });
     }
 
     private CompletableFuture<Reply> getEnvironment(Request request) {

@@ -68,8 +68,7 @@ public final class SettingsService {
         return reads.range(range, level).thenApply(all -> {
             Map<String, FileSettings> settings = new TreeMap<>();
             for (KeyValue each : all) {
-                String key = each.key().toUtf8();
-                String file = key.substring(key.lastIndexOf('/') + 1);
+                String file = FileSettings.file(each.key()).file();
                 if (caller.rights().allows(Verb.READ, environment, application, file))
                     settings.put(file, FileSettings.decode(each.value()));
             }
@@ -114,6 +113,7 @@ public final class SettingsService {
     public CompletableFuture<Long> put(
             Principal caller, String environment, String application, String file, FileSettings settings) {
         caller.require(List.of(Verb.EDIT, Verb.RELEASE), environment, application, file);
+        settings.formatOf(file).requireAllowedFor(file);
         String target = environment + "/" + application + "/" + file;
         Bytes key = FileSettings.key(environment, application, file);
         CompletableFuture<List<Compare>> admitted = caller.rights().allows(Verb.ADMIN, environment, "", "")

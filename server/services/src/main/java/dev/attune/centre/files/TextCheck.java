@@ -46,18 +46,17 @@ final class TextCheck {
 
     private CompletableFuture<Map<String, String>> keys(FileSnapshot snapshot, long release) {
         if (release == 0) return CompletableFuture.completedFuture(Map.of());
-        return writes.readRelease(snapshot, release).thenApply(stored -> FileService.keys(
-                        snapshot.file(), stored.release().text())
-                .orElse(Map.of()));
+        return writes.readRelease(snapshot, release)
+                .thenApply(stored -> stored.keys(snapshot.file().file()));
     }
 
     private CompletableFuture<Valid> valid(FileSnapshot snapshot, Bytes given) {
         try {
-            Document text = writes.parseAndEncrypt(snapshot.file(), given);
+            Document text = writes.parseAndEncrypt(snapshot.file(), snapshot.format(), given);
             return writes.gate()
                     .admitContent(snapshot, text, ReferenceBinder.Pending.NOTHING, DRY_RUN, ReleaseGate.Clearance.FULL)
                     .thenCompose(bound -> writes.findUnresolvedPlaceholders(snapshot, bound))
-                    .thenCombine(writes.rules().of(snapshot, text.bytes()), (unresolved, policy) -> {
+                    .thenCombine(writes.rules().of(snapshot, text.format(), text.bytes()), (unresolved, policy) -> {
                         Map<String, String> keys = text.keys();
                         return new Valid(keys == null ? Map.of() : keys, unresolved, policy);
                     });

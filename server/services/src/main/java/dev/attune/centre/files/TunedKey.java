@@ -1,6 +1,8 @@
 package dev.attune.centre.files;
 
 import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import java.util.List;
@@ -17,7 +19,8 @@ public record TunedKey(String key, String declared, String tuned, String policy)
     /** Returns those of the tuned keys for which a content still has the declared value. */
     public static List<TunedKey> unchangedIn(Coordinate file, Bytes content, List<TunedKey> keys) {
         if (keys.isEmpty()) return keys;
-        Map<String, String> values = FileService.keys(file, content).orElse(Map.of());
+        Map<String, String> values =
+                Documents.findKeys(file.file(), Format.of(file.file()), content).orElse(Map.of());
         return keys.stream()
                 .filter(each -> each.declared.equals(values.get(each.key)))
                 .toList();

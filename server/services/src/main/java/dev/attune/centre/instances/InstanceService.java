@@ -6,10 +6,7 @@ import dev.attune.centre.files.FileListing;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.subscribe.ImpactAnalyzer;
-import dev.attune.config.format.Documents;
 import dev.attune.config.instance.InstanceRecord;
-import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
@@ -177,22 +174,13 @@ public final class InstanceService {
                         for (FileListing.Entry each : listing.files())
                             chain = chain.thenCompose(done -> files.read(caller, each.file(), ReadLevel.LINEARIZABLE))
                                     .thenAccept(view -> {
-                                        for (String key :
-                                                keys(each.file(), view.release().text()))
+                                        for (String key : view.keys(each.file().file())
+                                                .orElse(Map.of())
+                                                .keySet())
                                             if (!read.contains(key)) unused.add(new Unused.Key(each.file(), key));
                                     });
                         return chain.thenApply(done -> new Unused(telling.size(), unused));
                     });
         });
-    }
-
-    private static Set<String> keys(Coordinate file, Bytes text) {
-        try {
-            Map<String, String> keys = Documents.keys(file.file(), text);
-            return keys == null ? Set.of() : keys.keySet();
-        } catch (AttuneException e) {
-            // Written before the present rules: it has no keys that could be read.
-            return Set.of();
-        }
     }
 }

@@ -4,6 +4,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
@@ -75,7 +76,8 @@ public final class PolicyTexts {
 
     /** What is written with every release of such a file. */
     public static Operation noted(Coordinate file) {
-        String path = file.environment() + "/" + file.application() + "/" + file.cluster() + "/" + file.file();
+        String path = file.environment() + "/" + file.application() + "/" + file.cluster() + "/"
+                + Names.toSegment(file.file());
         return Operation.Put.of(SystemKeys.of(SOURCES + path), Bytes.EMPTY);
     }
 
@@ -93,7 +95,7 @@ public final class PolicyTexts {
     public static Coordinate source(Bytes key) {
         String[] parts = key.toUtf8().substring(1 + SOURCES.length()).split("/", -1);
         if (parts.length != 4) throw new IllegalArgumentException("key: " + key + " (expected: a file of policies)");
-        return new Coordinate(parts[0], parts[1], parts[2], parts[3]);
+        return new Coordinate(parts[0], parts[1], parts[2], Names.fromSegment(parts[3]));
     }
 
     /** Made when it is first needed, as that takes a while and most nodes have no policies. */

@@ -8,7 +8,6 @@ import dev.attune.centre.files.FileWrites;
 import dev.attune.centre.files.TunedKey;
 import dev.attune.config.release.Draft;
 import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.coordinate.RolloutControl;
@@ -65,16 +64,18 @@ public final class RolloutService {
         return based.thenCompose(base -> {
             if (wish instanceof FileUpdate.Keys keys)
                 return writes.withKeys(file, keys.values()).thenApply(text -> new FileBatch.Item.Put(file, text, base));
-            if (wish instanceof FileUpdate.Text text && wish.base() == Draft.ANY_BASE) {
-                Bytes content = writes.encryptSecrets(file, text.text());
-                return writes.findTunedKeys(file)
-                        .thenApply(tuned -> new FileBatch.Item.Put(file, TunedKey.merge(file, content, tuned), base));
-            }
-            FileBatch.Item item = wish instanceof FileUpdate.Text text
-                    ? new FileBatch.Item.Put(file, writes.encryptSecrets(file, text.text()), base)
-                    : wish instanceof FileUpdate.Earlier earlier
-                            ? new FileBatch.Item.Return(file, base, earlier.release())
-                            : new FileBatch.Item.Delete(file, base);
+
+            if (wish instanceof FileUpdate.Text text)
+                return writes.readFormat(file)
+                        .thenApply(format -> writes.encryptSecrets(file, format, text.text()))
+                        .thenCompose(content -> wish.base() == Draft.ANY_BASE
+                                ? writes.findTunedKeys(file).thenApply(tuned -> TunedKey.merge(file, content, tuned))
+                                : CompletableFuture.completedFuture(content))
+                        .thenApply(content -> new FileBatch.Item.Put(file, content, base));
+            FileBatch.Item item = wish instanceof FileUpdate.Earlier earlier
+                    ? new FileBatch.Item.Return(file, base, earlier.release())
+                    : new FileBatch.Item.Delete(file, base);
+
             return CompletableFuture.completedFuture(item);
         });
     }

@@ -74,8 +74,13 @@ public final class Secrets {
      * SecretMarks#encrypt} does, and with {@code FAILED_PRECONDITION} when there is a mark and this node has no key.
      */
     public Document encrypt(Coordinate file, Bytes content) {
+        return encrypt(file, Format.of(file.file()), content);
+    }
+
+    /** Parses and encrypts a new content in a declared format. */
+    public Document encrypt(Coordinate file, Format format, Bytes content) {
         AtomicInteger size = new AtomicInteger();
-        return SecretMarks.encrypt(file.file(), content, plaintext -> {
+        return SecretMarks.encrypt(file.file(), format, content, plaintext -> {
             String encrypted = sealed(file, plaintext);
             // An encrypted value is much longer than its mark, so the limit is checked as they are made.
             if (size.addAndGet(encrypted.length()) > Release.TEXT_BYTES_MAX)
@@ -97,24 +102,31 @@ public final class Secrets {
      * that its file can be repaired.
      */
     public Bytes decryptForChecks(Coordinate file, Bytes content) {
-        return substitute(file, content, encrypted -> {
+        return decryptForChecks(file, Format.of(file.file()), content);
+    }
+
+    /** Returns a content of a declared format in plaintext, for checks on this node. */
+    public Bytes decryptForChecks(Coordinate file, Format format, Bytes content) {
+        return substitute(file, format, content, encrypted -> {
             keys.require(encrypted.group(1));
             return cipher.decrypt(file.environment(), encrypted).orElse(encrypted.group());
         });
     }
 
     /** Returns the content as a caller with these permissions may see it. Fails as {@link #reveal} does. */
-    public Bytes revealContent(Coordinate file, Bytes content, FilePermissions permissions) {
-        return substitute(file, content, encrypted -> reveal(file, encrypted, permissions));
+    public Bytes revealContent(Coordinate file, Format format, Bytes content, FilePermissions permissions) {
+        return substitute(file, format, content, encrypted -> reveal(file, encrypted, permissions));
     }
 
     /** In a format with keys, the new text is quoted as the format requires. */
-    private static Bytes substitute(Coordinate file, Bytes content, Function<MatchResult, String> replacement) {
+    private static Bytes substitute(
+            Coordinate file, Format format, Bytes content, Function<MatchResult, String> replacement) {
         String text = TextFile.shown(content);
         if (!text.contains(ENCRYPTED_START)) return content;
-        if (!Format.of(file.file()).hasKeys() || SecretSyntax.isEncryptedFile(Documents.decode(content)))
+        if (!format.hasKeys() || SecretSyntax.isEncryptedFile(Documents.decode(content)))
             return rewrite(content, replacement);
-        return KeyEdits.mapped(file.file(), content, (key, value) -> replace(value, replacement));
+        return KeyEdits.mapped(
+                Document.stored(file.file(), format, content), (key, value) -> replace(value, replacement));
     }
 
     /** Replaces encrypted values in the raw text, and keeps the encoding. */
@@ -184,7 +196,9 @@ public final class Secrets {
     }
 
     private static String locate(Coordinate file, Bytes content, MatchResult encrypted) {
-        return locate(Document.stored(file.file(), content), encrypted.group(), encrypted.start());
+        Format format = Format.of(file.file());
+        if (Documents.findKeys(file.file(), format, content).isEmpty()) format = Format.TEXT;
+        return locate(Document.stored(file.file(), format, content), encrypted.group(), encrypted.start());
     }
 
     /** Returns the key whose value contains a piece of the text, or else the line of the piece. */

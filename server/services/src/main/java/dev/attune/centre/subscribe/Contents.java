@@ -3,9 +3,11 @@ package dev.attune.centre.subscribe;
 import dev.attune.config.resolve.EffectiveKeys;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.MergedKeys;
+import dev.attune.model.config.Names;
 import dev.attune.model.config.Placeholders;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,7 +76,7 @@ final class Contents {
             for (Layer each : effective.layers()) {
                 ParsedRelease loaded = each.equals(top.layer()) ? top : parsed(each.name());
                 if (loaded == null) continue;
-                layers.add(loaded.written());
+                layers.add(withAcceptedName(loaded.written()));
                 revision = Math.max(revision, loaded.content().revision());
             }
         Map<String, String> keys = effective == null ? content.keys() : LegacyKeyAliases.beside(effective.keys());
@@ -87,6 +89,18 @@ final class Contents {
                 content.text(),
                 asWritten || keys == null ? keys : resolved(keys),
                 asWritten ? layers : List.of()));
+    }
+
+    /** An older SDK rejects an update in which an imported file has a folder. It uses only the suffix of that name. */
+    private FileLayer withAcceptedName(FileLayer layer) {
+        Coordinate file = layer.file();
+        if (view.reader().takesFolders() || !Names.hasFolder(file.file())) return layer;
+        Coordinate renamed = new Coordinate(
+                file.environment(),
+                file.application(),
+                file.cluster(),
+                file.file().replace('/', ':'));
+        return new FileLayer(renamed, layer.release(), layer.text(), layer.keys(), layer.replaced(), layer.fixed());
     }
 
     /** The keys of a file, as they are written, with where each came from; empty when it has none. */

@@ -6,6 +6,7 @@ import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.Layer;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
@@ -36,7 +37,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
 
     static ParsedRelease of(Coordinate file, Pointer pointer, StoredRelease stored) {
         Release release = stored.release();
-        Document document = document(file, release);
+        Document document = document(file, stored);
         Map<String, String> keys = document == null ? null : stored.fixed() ? document.undivided() : document.keys();
         Map<String, String> pieces = document == null ? Map.of() : stored.pieces(document.values());
         Layer layer = keys == null ? null : layer(file, stored, keys, pieces);
@@ -54,13 +55,15 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
         if (document != null && keys != null && document.values().size() > keys.size())
             for (String value : document.values())
                 for (String token : Secrets.tokens(value)) replaced.put(token, token);
+        // Clients parse a layer by its suffix, which would give keys to a file that is declared to have none.
+        Bytes parsable = keys == null && stored.declaredFormat() != null ? Bytes.EMPTY : release.text();
         return new ParsedRelease(
-                content, layer, new FileLayer(file, release.number(), release.text(), keys, replaced, fixed));
+                content, layer, new FileLayer(file, release.number(), parsable, keys, replaced, fixed));
     }
 
-    private static @Nullable Document document(Coordinate file, Release release) {
+    private static @Nullable Document document(Coordinate file, StoredRelease stored) {
         try {
-            return Document.stored(file.file(), release.text());
+            return stored.parse(file.file());
         } catch (InvalidDocumentException e) {
             // Written before the present rules: the text is the truth, the keys only an index of it.
             return null;

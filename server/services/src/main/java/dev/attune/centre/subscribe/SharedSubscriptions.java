@@ -88,7 +88,7 @@ public final class SharedSubscriptions implements SubscriptionService {
     public Function<SubscriptionSink, Subscription> subscribe(Principal caller, Wish wish) {
         InstanceSpec spec = wish.instance();
         caller.requireReadable(spec.environment(), spec.application(), wish.files());
-        Reader reader = new Reader(caller.rights(), wish.asWritten());
+        Reader reader = new Reader(caller.rights(), wish.asWritten(), wish.takesFolders());
         return sink -> start(wish, reader, message -> {
             auditSecrets(caller, message);
             return sink.offer(message);

@@ -170,7 +170,7 @@ public final class SseRoutes implements Routes {
     public static Set<String> files(Request request) {
         Set<String> files = new TreeSet<>();
         for (String name : request.query("files").orElse("").split(",", FILES_MAX + 1)) {
-            if (!name.isEmpty()) files.add(Names.require("files", name));
+            if (!name.isEmpty()) files.add(Names.requireFile("files", name));
         }
         if (files.size() > FILES_MAX)
             throw new IllegalArgumentException("files: more than " + FILES_MAX + " (leave out to get all)");

@@ -39,11 +39,21 @@ public interface SubscriptionService {
      * @param files names of interest; empty for every file of the application
      * @param asWritten whether it takes layers and resolves placeholders itself
      * @param resumeAfterRevision the last revision the client put in force; 0 to start with the complete state
+     * @param takesFolders whether it accepts file names with folders, which older SDKs reject
      */
-    record Wish(InstanceSpec instance, Set<String> files, boolean asWritten, long resumeAfterRevision) {
+    record Wish(
+            InstanceSpec instance,
+            Set<String> files,
+            boolean asWritten,
+            long resumeAfterRevision,
+            boolean takesFolders) {
+        public Wish(InstanceSpec instance, Set<String> files, boolean asWritten, long resumeAfterRevision) {
+            this(instance, files, asWritten, resumeAfterRevision, true);
+        }
+
         public Wish {
             files = Set.copyOf(files);
-            files.forEach(file -> Names.require("file", file));
+            files.forEach(file -> Names.requireFile("file", file));
             if (resumeAfterRevision < 0)
                 throw new IllegalArgumentException("resumeAfterRevision: " + resumeAfterRevision + " (expected: >= 0)");
         }

@@ -1,5 +1,6 @@
 package dev.attune.centre.subscribe;
 
+import dev.attune.model.config.Names;
 import java.util.List;
 import java.util.Set;
 
@@ -22,6 +23,7 @@ record ViewKey(List<String> clusters, Set<String> files, Reader reader) {
     }
 
     boolean sees(String file) {
+        if (!reader.takesFolders() && Names.hasFolder(file)) return false;
         return files.isEmpty() || files.contains(file);
     }
 }

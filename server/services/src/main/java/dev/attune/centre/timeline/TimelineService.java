@@ -12,7 +12,7 @@ import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.change.Change;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Documents;
-import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.Format;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.rollout.plan.FileMove;
@@ -136,7 +136,8 @@ public final class TimelineService {
             Release parent = known.get(each.parent());
             List<KeyDiff.Entry> keys = parent == null && each.parent() > 0
                     ? List.of()
-                    : KeyDiff.between(parent == null ? Map.of() : keys(file, parent), keys(file, each));
+                    : KeyDiff.between(
+                            parent == null ? Map.of() : keys(file, history, parent), keys(file, history, each));
             entries.add(new TimelineEntry(
                     each.timeMillis(),
                     file,
@@ -153,13 +154,9 @@ public final class TimelineService {
         return entries;
     }
 
-    private static Map<String, String> keys(Coordinate file, Release release) {
-        try {
-            return Objects.requireNonNullElse(Documents.keys(file.file(), release.text()), Map.of());
-        } catch (InvalidDocumentException e) {
-            // Released under earlier, looser rules.
-            return Map.of();
-        }
+    private static Map<String, String> keys(Coordinate file, ReleasePage<Release> history, Release release) {
+        Format format = Objects.requireNonNull(history.formats().get(release.number()));
+        return Documents.findKeys(file.file(), format, release.text()).orElse(Map.of());
     }
 
     /** Decisions that made no release; the others stand beside what they made. */

@@ -18,6 +18,7 @@ import dev.attune.centre.cluster.RestoreService;
 import dev.attune.centre.events.Notices;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.files.FileService;
+import dev.attune.centre.files.FileView;
 import dev.attune.centre.files.FileWrites;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.history.HistoryCompactor;
@@ -49,7 +50,9 @@ import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.timeline.TimelineService;
 import dev.attune.centre.transfer.EnvironmentExporter;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.config.format.Format;
 import dev.attune.config.release.GrayDraft;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.consensus.MemberId;
@@ -269,13 +272,20 @@ final class ServicesTest {
         matrix.row("FileService.promote/5", Set.of(Verb.RELEASE), by -> files.promote(by, FILE, "canary", false, WHY));
         matrix.row("FileService.planRotation/3", Set.of(Verb.ADMIN), by -> files.planRotation(by, "prod", "orders"));
         Release stored = new Release(1, ReleaseKind.NORMAL, "ada", "", 0, 0, 0, "0".repeat(64), "0".repeat(32), TEXT);
-        matrix.row("FileService.reveal/4", Set.of(Verb.READ_SECRET), by -> files.reveal(by, FILE, stored, ""));
+        matrix.row(
+                "FileService.reveal/4",
+                Set.of(Verb.READ_SECRET),
+                by -> files.reveal(
+                        by,
+                        FILE,
+                        new FileView(stored, Format.YAML, new Pointer(1, 1, stored.sha256(), "a", 0, 0), 1),
+                        ""));
         matrix.row("FileService.rotate/4", Set.of(Verb.ADMIN), by -> files.rotate(by, "prod", "orders", WHY));
         matrix.row("FileService.read/3", Set.of(Verb.READ), by -> files.read(by, FILE, NOW));
         matrix.row("FileService.read/4", Set.of(Verb.READ), by -> files.read(by, FILE, 1, NOW));
         matrix.row("FileService.sealed/3", Set.of(Verb.EDIT), by -> files.sealed(by, FILE, "a"));
         matrix.row("FileService.opened/3", Set.of(Verb.READ_SECRET), by -> files.opened(by, FILE, "a"));
-        matrix.row("FileService.keys/3", Set.of(Verb.READ), by -> files.keys(by, FILE, TEXT));
+        matrix.row("FileService.keys/4", Set.of(Verb.READ), by -> files.keys(by, FILE, Format.of(FILE.file()), TEXT));
         matrix.row("FileService.difference/5", Set.of(Verb.READ), by -> files.difference(by, FILE, 0, 0, NOW));
         matrix.row(
                 "FileService.history/6", Set.of(Verb.READ), by -> files.history(by, FILE, 0, 10, NOW, whole -> whole));

@@ -41,7 +41,7 @@ public final class GroupCommands {
         ArrayNode grants = CliJson.array();
         for (String text : texts) {
             int sign = text.lastIndexOf(':');
-            String[] parts = sign < 0 ? new String[0] : text.substring(0, sign).split("/", -1);
+            String[] parts = sign < 0 ? new String[0] : text.substring(0, sign).split("/", 3);
             if (parts.length != 3)
                 throw new IllegalArgumentException(
                         "--grant: " + text + " (expected: as in prod/orders/*:read,edit; * stands for any)");

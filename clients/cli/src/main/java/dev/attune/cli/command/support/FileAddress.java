@@ -2,15 +2,16 @@ package dev.attune.cli.command.support;
 
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
 import org.jspecify.annotations.Nullable;
 
-/** A file on the command line: {@code env/app/file} or {@code env/app/cluster/file}. */
+/** A file on the command line: {@code env/app/file} or {@code env/app/cluster/file}. Only the second form can have folders. */
 public final class FileAddress {
     private FileAddress() {}
 
     /** Parses an address; {@code cluster} is the flag's value, null when not given. */
     public static Coordinate parse(String text, @Nullable String cluster) {
-        String[] parts = text.split("/", -1);
+        String[] parts = text.split("/", 4);
         if (parts.length == 3) {
             return new Coordinate(parts[0], parts[1], cluster == null ? Coordinate.DEFAULT_CLUSTER : cluster, parts[2]);
         }
@@ -26,14 +27,15 @@ public final class FileAddress {
 
     /** As people write it: without the cluster when that is the default. */
     public static String show(Coordinate file) {
-        boolean plain = file.cluster().equals(Coordinate.DEFAULT_CLUSTER);
+        boolean plain = file.cluster().equals(Coordinate.DEFAULT_CLUSTER) && !Names.hasFolder(file.file());
         return file.environment() + "/" + file.application() + "/" + (plain ? "" : file.cluster() + "/") + file.file();
     }
 
     /** The file's resource in the API, followed by {@code more} of the path, and its cluster as the query. */
     public static String path(Coordinate file, String more) {
         return "/api/v1/envs/" + ApiRequest.encode(file.environment()) + "/apps/"
-                + ApiRequest.encode(file.application()) + "/files/" + ApiRequest.encode(file.file()) + more
+                + ApiRequest.encode(file.application()) + "/files/" + ApiRequest.encode(Names.toSegment(file.file()))
+                + more
                 + "?cluster=" + ApiRequest.encode(file.cluster());
     }
 }

@@ -11,6 +11,7 @@ import dev.attune.spring.bind.ReleaseBinder;
 import dev.attune.spring.live.ReleaseAttempt.Finding;
 import dev.attune.spring.source.AttuneProperties;
 import dev.attune.spring.source.PropertyDiff;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +22,6 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
-import org.springframework.boot.Banner;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -31,21 +29,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class PropertiesStep implements ReleaseStep {
     private static final Log LOG = LogFactory.getLog(PropertiesStep.class);
 
-    /** Keys that Spring Boot binds before any bean exists. */
-    private static final Map<String, Class<?>> MAIN_KEYS = Map.of(
-            "spring.main.banner-mode", Banner.Mode.class,
-            "spring.main.web-application-type", WebApplicationType.class,
-            "spring.main.lazy-initialization", Boolean.class,
-            "spring.main.log-startup-info", Boolean.class,
-            "spring.main.allow-circular-references", Boolean.class,
-            "spring.main.allow-bean-definition-overriding", Boolean.class);
-
     private final PropertiesBeanRegistry registry;
     private final LiveSnapshots snapshots;
     private final BindingRecorder recorder;
     private final AttuneProperties.Live settings;
     private final ReleaseBinder binder;
     private final BeanUsage usage;
+    private final StartupRules startupRules;
     private final AutowireCapableBeanFactory factory;
 
     PropertiesStep(
@@ -59,6 +49,7 @@ final class PropertiesStep implements ReleaseStep {
         this.recorder = recorder;
         this.settings = settings;
         this.binder = new ReleaseBinder(context);
+        this.startupRules = new StartupRules(context);
         this.factory = context.getBeanFactory();
         this.usage = new BeanUsage(context.getBeanFactory());
     }
@@ -77,11 +68,13 @@ final class PropertiesStep implements ReleaseStep {
 
     @Override
     public void validate(PropertyDiff diff) {
-        for (PropertiesBean bean : affected(diff)) new PropertiesChecker(binder, bean, diff).check();
-        Binder plain = diff.newValues().binder();
-        MAIN_KEYS.forEach((key, type) -> {
-            if (diff.hasChanged(PropertyDiff.nameOf(key))) plain.bind(key, type);
-        });
+        Set<ConfigurationPropertyName> boundKeys = new HashSet<>();
+        for (PropertiesBean bean : affected(diff)) {
+            PropertiesChecker checker = new PropertiesChecker(binder, bean, diff);
+            checker.check();
+            boundKeys.addAll(checker.findBoundKeys());
+        }
+        startupRules.check(diff, boundKeys);
     }
 
     private List<PropertiesBean> affected(PropertyDiff diff) {

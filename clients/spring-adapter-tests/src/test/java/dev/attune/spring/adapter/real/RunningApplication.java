@@ -62,6 +62,7 @@ final class RunningApplication implements AutoCloseable {
         context = new SpringApplicationBuilder(source)
                 .resourceLoader(new DefaultResourceLoader(new FilteredClassLoader(web.hidden.split(",", -1))))
                 .web(web.type)
+                .properties("server.port=0")
                 .bannerMode(Banner.Mode.OFF)
                 .run(
                         "--spring.application.name=" + NAME,
@@ -72,7 +73,6 @@ final class RunningApplication implements AutoCloseable {
                         "--attune.start.local-copies=false",
                         "--attune.start.timeout=60s",
                         "--attune.signals.interval=500ms",
-                        "--server.port=0",
                         "--server.address=127.0.0.1",
                         "--server.shutdown=immediate",
                         "--logging.level.root=WARN",

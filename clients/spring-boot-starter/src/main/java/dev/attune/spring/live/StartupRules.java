@@ -1,0 +1,152 @@
+package dev.attune.spring.live;
+
+import dev.attune.spring.source.PropertyDiff;
+import java.nio.charset.Charset;
+import java.text.SimpleDateFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.springframework.boot.Banner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.ansi.AnsiOutput;
+import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.io.FileSystemResource;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Rejects values that pass all properties classes, but on which Spring Boot fails at the next start. These are keys that
+ * it reads without a properties class, and values that a component checks only when it is created.
+ */
+final class StartupRules {
+    private static final String SERVER = "(management\\.)?server\\.";
+    private static final int PORT_MAX = 65_535;
+
+    private final ResourceLoader resources;
+
+    /** Rules for keys that no properties bean binds. */
+    private final List<Rule<?>> environmentRules = List.of(
+            converts("spring\\.main\\.bannermode", Banner.Mode.class),
+            converts("spring\\.main\\.webapplicationtype", WebApplicationType.class),
+            converts("spring\\.main\\.cloudplatform", CloudPlatform.class),
+            converts("spring\\.output\\.ansi\\.enabled", AnsiOutput.Enabled.class),
+            converts("logging\\.charset\\.(console|file)", Charset.class),
+            converts(
+                    "spring\\.main\\.(lazyinitialization|logstartupinfo|allowcircularreferences|keepalive"
+                            + "|allowbeandefinitionoverriding|registershutdownhook)|spring\\.threads\\.virtual\\.enabled"
+                            + "|logging\\.registershutdownhook|management\\.(endpoint|health)\\.\\w+\\.enabled",
+                    Boolean.class),
+            requires(
+                    "management\\.endpoint(\\.\\w+\\.access|s\\.access\\.\\w+)",
+                    "none, read-only or unrestricted",
+                    value -> value.matches("(?i)none|read[-_]?only|unrestricted")),
+            requires("logging\\.config", "a file that exists", this::mayExist));
+
+    /** Rules that apply only if a properties bean binds the key, which shows that the application has the component. */
+    private final List<Rule<?>> componentRules = List.of(
+            new Rule<>(
+                    Pattern.compile(SERVER + "port"), Integer.class, "at most " + PORT_MAX, port -> port <= PORT_MAX),
+            requires("server\\.servlet\\.contextpath", "a path that starts with /", path -> path.startsWith("/")),
+            requires(
+                    SERVER + "ssl\\.(keystore|truststore|certificate|certificateprivatekey|trustcertificate)",
+                    "a file that exists",
+                    this::mayExist),
+            requires(
+                    "spring\\.(datasource|flyway|liquibase)\\.(url|hikari\\.jdbcurl)",
+                    "a URL that starts with jdbc:",
+                    url -> url.startsWith("jdbc:")),
+            requires(
+                    "spring\\.(datasource(\\.hikari)?|flyway|liquibase)\\.driverclassname|spring\\.jpa\\.databaseplatform",
+                    "a class on the class path",
+                    name -> !name.contains(".") || isClass(name)),
+            requires(
+                    "spring\\.(data\\.)?redis\\.url",
+                    "a redis:// or rediss:// URL",
+                    url -> url.matches("rediss?://.+")),
+            requires(
+                    "spring\\.(data\\.)?mongodb\\.uri",
+                    "a mongodb:// or mongodb+srv:// URI",
+                    uri -> uri.matches("mongodb(\\+srv)?://.+")),
+            requires("spring\\.jackson\\.dateformat", "a date pattern or a class", this::isDateFormat));
+
+    /** @param keys matches names in lower case and without dashes */
+    private record Rule<T>(Pattern keys, Class<T> type, String expected, Predicate<T> accepts) {
+        boolean covers(ConfigurationPropertyName key) {
+            return keys.matcher(key.toString().replace("-", "")).matches();
+        }
+
+        void check(ConfigurationPropertyName key, Binder values) {
+            // The value stays out of the message, because a URL can hold a password.
+            if (!values.bind(key, Bindable.of(type)).map(this::isValid).orElse(true))
+                throw new IllegalArgumentException(
+                        key + ": the next start would fail on this value (expected: " + expected + ")");
+        }
+
+        private boolean isValid(T value) {
+            try {
+                return accepts.test(value);
+            } catch (IllegalArgumentException unparsable) {
+                return false;
+            }
+        }
+    }
+
+    StartupRules(ResourceLoader resources) {
+        this.resources = resources;
+    }
+
+    /**
+     * Throws an exception that names the first key with an invalid value.
+     *
+     * @param boundKeys the changed keys that a properties bean binds
+     */
+    void check(PropertyDiff diff, Set<ConfigurationPropertyName> boundKeys) {
+        Binder values = diff.newValues().binder();
+        for (ConfigurationPropertyName key : diff.changedNames()) {
+            for (Rule<?> rule : environmentRules) if (rule.covers(key)) rule.check(key, values);
+            for (Rule<?> rule : componentRules)
+                if (boundKeys.contains(key) && rule.covers(key) && !isDisabled(key.getParent(), values))
+                    rule.check(key, values);
+        }
+    }
+
+    private static boolean isDisabled(ConfigurationPropertyName component, Binder values) {
+        return values.bind(component.append("enabled"), Bindable.of(String.class))
+                .map("false"::equalsIgnoreCase)
+                .orElse(false);
+    }
+
+    private static <T> Rule<T> converts(String keys, Class<T> type) {
+        return new Rule<>(Pattern.compile(keys), type, type.getSimpleName(), value -> true);
+    }
+
+    /** Spring Boot treats an empty text as no value. */
+    private static Rule<String> requires(String keys, String expected, Predicate<String> accepts) {
+        return new Rule<>(
+                Pattern.compile(keys), String.class, expected, value -> value.isBlank() || accepts.test(value.strip()));
+    }
+
+    /** Checks local locations only. Inline certificates and other protocols pass. */
+    private boolean mayExist(String location) {
+        if (location.startsWith("classpath:") || location.startsWith("file:"))
+            return resources.getResource(location).exists();
+        return location.contains(":")
+                || location.contains("-----BEGIN")
+                || new FileSystemResource(location).exists()
+                || resources.getResource("classpath:" + location).exists();
+    }
+
+    private boolean isClass(String name) {
+        return ClassUtils.isPresent(name, resources.getClassLoader());
+    }
+
+    private boolean isDateFormat(String format) {
+        return isClass(format)
+                || !new SimpleDateFormat(format, Locale.ROOT).toPattern().isEmpty();
+    }
+}

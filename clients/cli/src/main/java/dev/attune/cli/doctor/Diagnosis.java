@@ -1,6 +1,10 @@
 package dev.attune.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.access.TokenInfo;
+import dev.attune.api.cluster.MemberReport;
 import dev.attune.cli.doctor.Finding.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what is wrong in what the API says of members and tokens. */
 public final class Diagnosis {
@@ -19,20 +25,21 @@ public final class Diagnosis {
     private static final Duration SOON = Duration.ofDays(30);
     private static final Duration VERY_SOON = Duration.ofDays(7);
 
-    private final List<JsonNode> members;
-    private final List<JsonNode> answering;
+    private final List<MemberReport> members;
+    private final List<MemberReport> answering;
     private final Instant now;
     private final List<Finding> findings = new ArrayList<>();
 
-    private Diagnosis(JsonNode members, Instant now) {
-        this.members = members.valueStream().toList();
-        this.answering =
-                members.valueStream().filter(each -> each.has("version")).toList();
+    private Diagnosis(List<MemberReport> members, Instant now) {
+        this.members = members;
+        this.answering = members.stream()
+                .filter(each -> each.replica().version() != null)
+                .toList();
         this.now = now;
     }
 
     /** Problems come first. */
-    public static List<Finding> of(JsonNode members, JsonNode tokens, Instant now) {
+    public static List<Finding> of(List<MemberReport> members, List<TokenInfo> tokens, Instant now) {
         Diagnosis diagnosis = new Diagnosis(members, now);
         diagnosis.voters();
         diagnosis.members.forEach(diagnosis::member);
@@ -47,7 +54,7 @@ public final class Diagnosis {
     }
 
     private void voters() {
-        List<JsonNode> voters =
+        List<MemberReport> voters =
                 members.stream().filter(each -> !isLearner(each)).toList();
         long up = voters.stream().filter(answering::contains).count();
         if (members.isEmpty())
@@ -70,19 +77,19 @@ public final class Diagnosis {
     }
 
     private boolean hasLeader() {
-        return answering.stream().anyMatch(each -> each.path("leader").asBoolean());
+        return answering.stream().anyMatch(each -> each.info().leader());
     }
 
-    private static boolean isLearner(JsonNode member) {
-        return member.path("kind").asText().equals("learner");
+    private static boolean isLearner(MemberReport member) {
+        return member.info().kind().equals("learner");
     }
 
-    private void member(JsonNode member) {
-        String id = member.path("id").asText();
+    private void member(MemberReport member) {
+        String id = member.info().id();
         if (!answering.contains(member)) {
             problem(
                     "member-silent",
-                    id + " does not answer at " + member.path("peerAddress").asText() + ".",
+                    id + " does not answer at " + orEmpty(member.info().peerAddress()) + ".",
                     "Start it, or look at its log and the network."
                             // Replacing a member needs a majority.
                             + (hasLeader()
@@ -91,12 +98,12 @@ public final class Diagnosis {
                                     : ""));
             return;
         }
-        String notReady = member.path("notReady").asText();
+        String notReady = orEmpty(member.upkeep().notReady());
         boolean toldAlready = notReady.equals("no leader")
                 && findings.stream().anyMatch(each -> each.code().equals("no-leader"));
         if (!notReady.isEmpty() && !toldAlready)
             problem("member-not-ready", id + " does not serve: " + notReady, "Look at its log.");
-        long behind = member.path("behind").asLong();
+        long behind = requireNonNullElse(member.replica().behind(), 0L);
         if (behind > BEHIND_MAX)
             problem(
                     "member-behind",
@@ -104,67 +111,64 @@ public final class Diagnosis {
                     "If that does not shrink, look at its disk and its network.");
         else if (isLearner(member))
             advice("learner", id + " has caught up and does not vote.", "attune cluster promote " + id);
-        long free = member.path("diskFreeBytes").asLong();
-        if (free < member.path("diskBytes").asLong() / 10)
+        long free = requireNonNullElse(member.replica().diskFreeBytes(), 0L);
+        if (free < requireNonNullElse(member.replica().diskBytes(), 0L) / 10)
             findings.add(new Finding(
                     free < 1L << 30 ? Severity.PROBLEM : Severity.ADVICE,
                     "disk-low",
                     "The disk of " + id + " has " + (free >> 20) + " MB left.",
                     "Give it more space, or free some: attune cluster compact"));
-        time(member, "certificateExpires")
+        parseTime(member.upkeep().certificateExpires())
                 .ifPresent(end -> expiry(
                         "certificate-expires",
                         "A certificate of " + id,
                         end,
                         "Replace its files; the node takes them up without a restart."));
-        if (member.has("backups")) backups(id, member.path("backups"));
+        if (member.upkeep().backups() != null) backups(id, member.upkeep().backups());
     }
 
-    private void backups(String id, JsonNode backups) {
-        Instant due = now.minusMillis(2 * backups.path("everyMillis").asLong());
+    private void backups(String id, MemberReport.Backups backups) {
+        Instant due = now.minusMillis(2 * backups.everyMillis());
         String next = "See that the node can write to its --backup-dir, and that there is space.";
-        if (backups.has("problem"))
-            problem(
-                    "backup-failed",
-                    id + " cannot save backups: " + backups.path("problem").asText(),
-                    next);
+        if (backups.problem() != null)
+            problem("backup-failed", id + " cannot save backups: " + backups.problem(), next);
         else
-            time(backups, "newest")
+            parseTime(backups.newest())
                     .filter(due::isAfter)
                     .ifPresent(newest ->
                             problem("backup-old", "The newest backup of " + id + " is from " + newest + ".", next));
     }
 
     private void together() {
-        if (each("version").size() > 1)
+        Map<String, List<String>> versions =
+                groupIds(each -> orEmpty(each.replica().version()));
+        if (versions.size() > 1)
             advice(
                     "versions-differ",
-                    "The nodes run different releases: " + each("version"),
+                    "The nodes run different releases: " + versions,
                     "Finish the upgrade, one node after another.");
         List<Instant> clocks = answering.stream()
-                .flatMap(each -> time(each, "clock").stream())
+                .flatMap(each -> parseTime(each.upkeep().clock()).stream())
                 .sorted()
                 .toList();
         if (!clocks.isEmpty() && clocks.get(0).plus(CLOCKS_APART_MAX).isBefore(clocks.get(clocks.size() - 1)))
             advice(
                     "clocks-differ",
-                    "The clocks differ: " + each("clock"),
+                    "The clocks differ: "
+                            + groupIds(each -> orEmpty(each.upkeep().clock())),
                     "Synchronise them. Tokens and scheduled releases go by them; the safety of the data does not.");
-        if (!members.isEmpty() && answering.equals(members) && members.stream().noneMatch(each -> each.has("backups")))
+        if (!members.isEmpty()
+                && answering.equals(members)
+                && members.stream().noneMatch(each -> each.upkeep().backups() != null))
             advice("no-backups", "No node saves backups.", "Start at least one with --backup-dir DIR.");
     }
 
     /** A member that lacks an encryption key serves no application whose secrets use that key. */
     private void compareSecretKeys() {
         Map<String, List<String>> keys = new TreeMap<>();
-        for (JsonNode member : answering)
-            if (member.has("secretKeys"))
-                keys.put(
-                        member.path("id").asText(),
-                        member.path("secretKeys")
-                                .valueStream()
-                                .map(JsonNode::asText)
-                                .toList());
+        for (var member : answering)
+            if (member.upkeep().secretKeys() != null)
+                keys.put(member.info().id(), member.upkeep().secretKeys());
         List<String> all =
                 keys.values().stream().flatMap(List::stream).distinct().toList();
         keys.forEach((id, own) -> {
@@ -181,7 +185,7 @@ public final class Diagnosis {
     /** Clients try every node in turn, so each node sees the same hosts. */
     private void countRefusingClients() {
         int hosts = answering.stream()
-                .mapToInt(each -> each.path("refusingHosts").asInt())
+                .mapToInt(each -> requireNonNullElse(each.upkeep().refusingHosts(), 0))
                 .max()
                 .orElse(0);
         if (hosts > 0)
@@ -192,11 +196,10 @@ public final class Diagnosis {
                     "Check the restored values, then run: attune cluster accept-restore. Restart the applications that still refuse.");
     }
 
-    private void checkAdministrators(JsonNode tokens) {
-        tokens.valueStream()
-                .filter(each -> each.path("role").asText().equals("admin")
-                        && !each.path("name").asText().contains("@"))
-                .map(each -> time(each, "expires").orElse(Instant.MAX))
+    private void checkAdministrators(List<TokenInfo> tokens) {
+        tokens.stream()
+                .filter(each -> each.role().equals("admin") && !each.name().contains("@"))
+                .map(each -> parseTime(each.expires()).orElse(Instant.MAX))
                 .max(Comparator.naturalOrder())
                 .filter(last -> last.isBefore(now.plus(VERY_SOON)))
                 .ifPresent(last -> advice(
@@ -206,25 +209,24 @@ public final class Diagnosis {
     }
 
     /** Who has which value. */
-    private Map<String, List<String>> each(String field) {
+    private Map<String, List<String>> groupIds(Function<MemberReport, String> field) {
         Map<String, List<String>> ids = new TreeMap<>();
-        for (JsonNode member : answering)
-            ids.computeIfAbsent(member.path(field).asText(), first -> new ArrayList<>())
-                    .add(member.path("id").asText());
+        for (var member : answering)
+            ids.computeIfAbsent(field.apply(member), first -> new ArrayList<>())
+                    .add(member.info().id());
         return ids;
     }
 
-    private void token(JsonNode token) {
+    private void token(TokenInfo token) {
         // Those that live for a day at most are meant to end.
-        Instant shortLived = time(token, "created").orElse(now).plus(Duration.ofDays(1));
-        time(token, "expires")
+        Instant shortLived = parseTime(token.created()).orElse(now).plus(Duration.ofDays(1));
+        parseTime(token.expires())
                 .filter(end -> end.isAfter(shortLived) && end.isAfter(now))
                 .ifPresent(end -> expiry(
                         "token-expires",
-                        "The token " + token.path("name").asText(),
+                        "The token " + token.name(),
                         end,
-                        "Create another, put it into the files of its users, then: attune token revoke "
-                                + token.path("id").asText()));
+                        "Create another, put it into the files of its users, then: attune token revoke " + token.id()));
     }
 
     private void expiry(String code, String what, Instant end, String next) {
@@ -237,8 +239,8 @@ public final class Diagnosis {
                 next));
     }
 
-    private static Optional<Instant> time(JsonNode of, String field) {
-        return Optional.ofNullable(of.get(field)).map(text -> Instant.parse(text.asText()));
+    private static Optional<Instant> parseTime(@Nullable String text) {
+        return Optional.ofNullable(text).filter(each -> !each.isEmpty()).map(Instant::parse);
     }
 
     private void problem(String code, String what, String next) {

@@ -1,6 +1,7 @@
 package dev.attune.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
  * A JSON response and the record that describes it.
@@ -11,5 +12,10 @@ public record ApiResponse<T extends Record>(JsonNode json, Class<T> type) {
     /** Converts the document to its record. */
     public T body() {
         return CliJson.read(json, type);
+    }
+
+    /** Returns a copy of the document without a field, such as a secret that must not be printed. */
+    public ObjectNode without(String field) {
+        return json.<ObjectNode>deepCopy().without(field);
     }
 }

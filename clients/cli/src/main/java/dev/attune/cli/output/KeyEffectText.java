@@ -1,6 +1,7 @@
 package dev.attune.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.instances.InstanceStatus;
+import dev.attune.api.instances.OutcomeResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +23,9 @@ public final class KeyEffectText {
     }
 
     /** Returns the key of a status, followed by its detail in parentheses. */
-    public static String keyWithDetail(JsonNode status) {
-        String detail = status.path("detail").asText();
-        return status.path("key").asText() + (detail.isEmpty() ? "" : " (" + detail + ")");
+    public static String keyWithDetail(OutcomeResponse.Key status) {
+        String detail = status.detail();
+        return status.key() + (detail.isEmpty() ? "" : " (" + detail + ")");
     }
 
     /** Returns the first keys and the number of the others. */
@@ -34,15 +35,15 @@ public final class KeyEffectText {
     }
 
     /** Returns the statuses of one file of an instance in one line. */
-    public static String summarize(JsonNode file) {
-        if (!file.has("keys")) return "unknown";
+    public static String summarize(InstanceStatus.FileState file) {
+        if (file.keys() == null) return "unknown";
         Map<String, List<String>> byEffect = new LinkedHashMap<>();
-        for (JsonNode each : file.path("keys"))
-            byEffect.computeIfAbsent(describe(each.path("effect").asText()), none -> new ArrayList<>())
-                    .add(each.path("key").asText());
+        for (var each : file.keys())
+            byEffect.computeIfAbsent(describe(each.effect()), none -> new ArrayList<>())
+                    .add(each.key());
         List<String> parts = new ArrayList<>();
         byEffect.forEach((effect, keys) -> parts.add(effect + ": " + join(keys)));
-        if (file.has("keysOmitted")) parts.add(file.path("keysOmitted").asInt() + " not listed");
+        if (file.keysOmitted() != null) parts.add(file.keysOmitted() + " not listed");
         return String.join("; ", parts);
     }
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
 
 /** Columns of text under headings, as wide as their content; the last one is not padded. */
 public final class Table {
@@ -19,6 +21,13 @@ public final class Table {
     /** An empty table with these headings. */
     public static Table of(String... headings) {
         return new Table(List.of(headings));
+    }
+
+    /** Formats a map for one cell, as in {@code a=1,b=2}. */
+    public static String pairs(Map<String, String> values) {
+        var cell = new StringJoiner(",");
+        values.forEach((key, value) -> cell.add(key + "=" + value));
+        return cell.toString();
     }
 
     /** Adds a row. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.access.TokenInfo;
+import dev.attune.api.cluster.MemberReport;
 import dev.attune.cli.output.CliJson;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +21,17 @@ final class DiagnosisTest {
 
     private static JsonNode json(String text) {
         return CliJson.parse(text.replace('\'', '"').getBytes(UTF_8));
+    }
+
+    private static List<Finding> diagnose(JsonNode members, JsonNode tokens, Instant now) {
+        return Diagnosis.of(
+                members.valueStream()
+                        .map(each -> CliJson.read(each, MemberReport.class))
+                        .toList(),
+                tokens.valueStream()
+                        .map(each -> CliJson.read(each, TokenInfo.class))
+                        .toList(),
+                now);
     }
 
     @ParameterizedTest
@@ -48,7 +61,7 @@ final class DiagnosisTest {
                 .add(third);
         JsonNode login = json("[{'created': '2030-01-01T00:00:00Z', 'expires': '2030-01-01T12:00:00Z'}]");
 
-        List<Finding> found = Diagnosis.of(members, login, Instant.parse("2030-01-01T00:00:00Z"));
+        List<Finding> found = diagnose(members, login, Instant.parse("2030-01-01T00:00:00Z"));
 
         assertThat(found.stream()
                         .map(each -> each.severity() + " " + each.code())
@@ -62,7 +75,7 @@ final class DiagnosisTest {
                 + "{'id': 'n2', 'secretKeys': ['k1:bb', 'k1:aa'], 'backups': {}, " + WELL + "}, {'id': 'witness', "
                 + WELL + "}]");
 
-        List<Finding> found = Diagnosis.of(members, json("[]"), Instant.parse("2030-01-01T00:00:00Z"));
+        List<Finding> found = diagnose(members, json("[]"), Instant.parse("2030-01-01T00:00:00Z"));
 
         assertThat(found).singleElement().asString().contains("secret-keys-differ", "n1 lacks", "k1:bb");
     }
@@ -71,7 +84,7 @@ final class DiagnosisTest {
     void withoutAMajority_theBackupComesFirstAndNoReplacementIsAdvised() {
         JsonNode members = json("[{'id': 'n1', " + WELL + "}, {'id': 'n2'}, {'id': 'n3'}]");
 
-        List<Finding> found = Diagnosis.of(members, json("[]"), Instant.parse("2030-01-01T00:00:00Z"));
+        List<Finding> found = diagnose(members, json("[]"), Instant.parse("2030-01-01T00:00:00Z"));
 
         assertThat(found.get(0).next()).startsWith("First save").contains("--stale");
         assertThat(found).hasSize(3).noneMatch(each -> each.next().contains("--replace"));
@@ -83,9 +96,9 @@ final class DiagnosisTest {
         String first = "{'role': 'admin', 'created': '2030-01-01T00:00:00Z', 'expires': '2030-01-02T00:00:00Z'}";
         Instant now = Instant.parse("2030-01-01T00:00:00Z");
 
-        assertThat(Diagnosis.of(members, json("[" + first + "]"), now))
+        assertThat(diagnose(members, json("[" + first + "]"), now))
                 .anyMatch(each -> each.code().equals("last-admin-token-expires"));
-        assertThat(Diagnosis.of(members, json("[" + first + ", {'role': 'admin'}]"), now))
+        assertThat(diagnose(members, json("[" + first + ", {'role': 'admin'}]"), now))
                 .noneMatch(each -> each.code().equals("last-admin-token-expires"));
     }
 }

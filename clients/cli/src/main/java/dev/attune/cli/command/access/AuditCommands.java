@@ -1,12 +1,13 @@
 package dev.attune.cli.command.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.audit.AuditPage;
+import dev.attune.api.audit.AuditSettingsRequest;
+import dev.attune.api.audit.AuditSettingsResponse;
+import dev.attune.api.audit.AuditVerification;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
-import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -79,17 +80,17 @@ public final class AuditCommands {
             filters.forEach((name, value) -> {
                 if (!value.isEmpty()) path.append('&').append(name).append('=').append(ApiRequest.encode(value));
             });
-            JsonNode answer = context.client().get(path.toString());
-            context.answer(answer, () -> {
+            var response = context.client().get(path.toString(), AuditPage.class);
+            context.answer(response, answer -> {
                 Table table = Table.of("NUMBER", "TIME", "WHO", "ACTION", "TARGET", "DETAIL");
-                for (JsonNode each : answer.path("records"))
+                for (var each : answer.records())
                     table.row(
-                            each.path("number").asLong(),
-                            TimeFormatter.show(each.path("time").asText()),
-                            each.path("who").asText(),
-                            each.path("action").asText(),
-                            each.path("target").asText(),
-                            each.path("detail").asText());
+                            each.number(),
+                            TimeFormatter.show(each.time()),
+                            each.who(),
+                            each.action(),
+                            each.target(),
+                            each.detail());
                 return context.show(table);
             });
             return 0;
@@ -100,18 +101,17 @@ public final class AuditCommands {
     record Verify(CommandContext context) implements Callable<Integer> {
         @Override
         public Integer call() {
-            JsonNode verdict = context.client().get("/api/v1/audit/verify");
+            var response = context.client().get("/api/v1/audit/verify", AuditVerification.class);
             context.answer(
-                    verdict,
-                    () -> verdict.path("intact").asBoolean()
-                            ? "intact: " + verdict.path("records").asLong() + " records, the last with hash "
-                                    + verdict.path("head").asText()
+                    response,
+                    verdict -> verdict.intact()
+                            ? "intact: " + verdict.records() + " records, the last with hash " + verdict.head()
                             : "");
-            if (!verdict.path("intact").asBoolean())
+            AuditVerification verdict = response.body();
+            if (!verdict.intact())
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
-                        "the audit records were tampered with or are damaged: "
-                                + verdict.path("problem").asText());
+                        "the audit records were tampered with or are damaged: " + verdict.problem());
             return 0;
         }
     }
@@ -140,16 +140,16 @@ public final class AuditCommands {
 
         @Override
         public Integer call() {
-            ObjectNode wanted = CliJson.object();
-            if (keys != null) wanted.put("keys", isOn("--keys", keys));
-            if (secretReads != null) wanted.put("secretReads", isOn("--secret-reads", secretReads));
-            JsonNode now = wanted.isEmpty()
-                    ? context.client().get(PATH)
-                    : context.client().call(ApiRequest.json("PUT", PATH, wanted));
+            var wanted = new AuditSettingsRequest(
+                    keys == null ? null : isOn("--keys", keys),
+                    null,
+                    secretReads == null ? null : isOn("--secret-reads", secretReads));
+            ApiRequest request =
+                    keys == null && secretReads == null ? ApiRequest.get(PATH) : ApiRequest.json("PUT", PATH, wanted);
             context.answer(
-                    now,
-                    () -> "keys: " + (now.path("keys").asBoolean() ? "on" : "off") + "\nsecret reads: "
-                            + (now.path("secretReads").asBoolean() ? "on" : "off"));
+                    context.client().call(request, AuditSettingsResponse.class),
+                    now -> "keys: " + (now.keys() ? "on" : "off") + "\nsecret reads: "
+                            + (now.secretReads() ? "on" : "off"));
             return 0;
         }
 

@@ -1,17 +1,22 @@
 package dev.attune.cli.command.access;
 
+import static dev.attune.api.ApiValues.emptyToNull;
+import static dev.attune.api.ApiValues.orEmpty;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.access.GrantRequest;
+import dev.attune.api.access.GroupList;
+import dev.attune.api.access.GroupRequest;
+import dev.attune.api.access.KeyGrantRequest;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
-import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,32 +42,32 @@ public final class GroupCommands {
     }
 
     /** Grants as {@code ENV/APP/FILE:verb,verb}. */
-    static ArrayNode grants(List<String> texts) {
-        ArrayNode grants = CliJson.array();
+    static List<GrantRequest> grants(List<String> texts) {
+        List<GrantRequest> grants = new ArrayList<>();
         for (String text : texts) {
             int sign = text.lastIndexOf(':');
             String[] parts = sign < 0 ? new String[0] : text.substring(0, sign).split("/", 3);
             if (parts.length != 3)
                 throw new IllegalArgumentException(
                         "--grant: " + text + " (expected: as in prod/orders/*:read,edit; * stands for any)");
-            ObjectNode grant = grants.addObject();
-            grant.put("environment", parts[0]).put("application", parts[1]).put("file", parts[2]);
-            ArrayNode verbs = grant.putArray("verbs");
-            for (String verb : text.substring(sign + 1).split(",", -1)) verbs.add(verb.strip());
+            var verbs = Stream.of(text.substring(sign + 1).split(",", -1))
+                    .map(String::strip)
+                    .toList();
+            grants.add(new GrantRequest(parts[0], parts[1], parts[2], verbs));
         }
         return grants;
     }
 
     /** Parses grants on raw keys, written as {@code PREFIX:read} or {@code PREFIX:write}. */
-    static ArrayNode keyGrants(List<String> texts) {
-        ArrayNode grants = CliJson.array();
+    static List<KeyGrantRequest> keyGrants(List<String> texts) {
+        List<KeyGrantRequest> grants = new ArrayList<>();
         for (String text : texts) {
             int sign = text.lastIndexOf(':');
             String access = text.substring(sign + 1).strip().toLowerCase(Locale.ROOT);
             if (sign < 0 || !access.matches("read|write|read, ?write") || text.startsWith("*:", sign - 1))
                 throw new IllegalArgumentException("--key-grant: " + text
                         + " (expected: a prefix without *, as in orders/:read or orders/:write)");
-            grants.addObject().put("prefix", text.substring(0, sign)).put("write", access.endsWith("write"));
+            grants.add(new KeyGrantRequest(text.substring(0, sign), access.endsWith("write")));
         }
         return grants;
     }
@@ -91,12 +96,10 @@ public final class GroupCommands {
 
         @Override
         public Integer call() {
-            ObjectNode body = CliJson.object();
             int count = grants.size() + keyGrants.size();
             if (count == 0)
                 throw new IllegalArgumentException("--grant, --key-grant: missing (expected: at least one)");
-            body.set("grants", grants(grants));
-            if (!keyGrants.isEmpty()) body.set("keys", keyGrants(keyGrants));
+            var body = new GroupRequest(grants(grants), emptyToNull(keyGrants(keyGrants)));
             JsonNode done = context.client().call(ApiRequest.json("PUT", BASE + "/" + ApiRequest.encode(name), body));
             context.answer(done, () -> "group " + name + " has " + count + " grants");
             return 0;
@@ -107,21 +110,18 @@ public final class GroupCommands {
     record ListAll(CommandContext context) implements Callable<Integer> {
         @Override
         public Integer call() {
-            JsonNode groups = context.client().get(BASE);
-            context.answer(groups, () -> {
+            var response = context.client().get(BASE, GroupList.class);
+            context.answer(response, groups -> {
                 Table table = Table.of("GROUP", "GRANT");
-                for (JsonNode group : groups.path("groups")) {
-                    for (JsonNode grant : group.path("grants"))
+                for (var group : groups.groups()) {
+                    for (var grant : group.grants())
                         table.row(
-                                group.path("name").asText(),
-                                grant.path("environment").asText() + "/"
-                                        + grant.path("application").asText() + "/"
-                                        + grant.path("file").asText() + ":" + CliJson.words(grant.path("verbs")));
-                    for (JsonNode grant : group.path("keys"))
-                        table.row(
-                                group.path("name").asText(),
-                                "keys " + grant.path("prefix").asText()
-                                        + (grant.path("write").asBoolean() ? ":write" : ":read"));
+                                group.name(),
+                                grant.environment() + "/"
+                                        + grant.application() + "/"
+                                        + grant.file() + ":" + String.join(",", grant.verbs()));
+                    for (var grant : orEmpty(group.keys()))
+                        table.row(group.name(), "keys " + grant.prefix() + (grant.write() ? ":write" : ":read"));
                 }
                 return context.show(table);
             });

@@ -1,7 +1,8 @@
 package dev.attune.cli.command.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.access.LoginRequest;
+import dev.attune.api.access.LoginResponse;
+import dev.attune.api.access.LoginStart;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.Connection;
@@ -9,6 +10,7 @@ import dev.attune.cli.api.ConnectionSettings;
 import dev.attune.cli.api.LoginReturn;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.TimeFormatter;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -62,28 +64,27 @@ public final class LoginCommands {
         public Integer call() throws IOException {
             // Without the token of an earlier login, which would be refused once it has ended.
             ApiClient client = client(context, null);
-            ObjectNode login;
+            ApiResponse<LoginResponse> response;
             try (LoginReturn back = new LoginReturn(port)) {
-                JsonNode begun = client.get(BASE + "/begin?redirectUri=" + ApiRequest.encode(back.address()));
-                back.expect(begun.path("state").asText());
+                LoginStart begun = client.get(
+                                BASE + "/begin?redirectUri=" + ApiRequest.encode(back.address()), LoginStart.class)
+                        .body();
+                back.expect(begun.state());
                 context.terminal().say("Open this link in your browser:");
-                context.terminal().say(begun.path("url").asText());
-                ObjectNode body = CliJson.object()
-                        .put("redirectUri", back.address())
-                        .put("code", back.code())
-                        .put("verifier", begun.path("verifier").asText());
-                login = (ObjectNode) client.call(ApiRequest.json("POST", BASE, body));
+                context.terminal().say(begun.url());
+                var body = new LoginRequest(back.address(), back.code(), begun.verifier());
+                response = client.call(ApiRequest.json("POST", BASE, body), LoginResponse.class);
             }
-            String token = login.remove("token").asText();
+            LoginResponse login = response.body();
+            String token = login.token();
             save(token);
             Connection later = context.connection();
             if (!token.equals(later.token()))
                 context.terminal()
                         .say("Commands use the token in " + later.tokenOrigin() + " for as long as that is given.");
             context.answer(
-                    login,
-                    () -> "logged in as " + login.path("name").asText() + " until "
-                            + TimeFormatter.show(login.path("expires").asText()));
+                    response.without("token"),
+                    () -> "logged in as " + login.name() + " until " + TimeFormatter.show(login.expires()));
             return 0;
         }
 

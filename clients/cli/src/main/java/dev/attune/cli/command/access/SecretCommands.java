@@ -1,6 +1,6 @@
 package dev.attune.cli.command.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.access.RotationResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
@@ -68,22 +68,18 @@ public final class SecretCommands {
             String[] parts = address.split("/", -1);
             if (parts.length != 2)
                 throw new IllegalArgumentException("application: " + address + " (expected: env/app)");
-            JsonNode done = context.client()
-                    .call(ApiRequest.of(
-                            "POST",
-                            "/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps/" + ApiRequest.encode(parts[1])
-                                    + "/secrets/rotate"));
+            var response = context.client()
+                    .call(
+                            ApiRequest.of(
+                                    "POST",
+                                    "/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps/"
+                                            + ApiRequest.encode(parts[1]) + "/secrets/rotate"),
+                            RotationResponse.class);
             context.answer(
-                    done,
-                    () -> done.has("changes")
-                            ? "submitted for approval: change "
-                                    + String.join(
-                                            ", ",
-                                            done.path("changes")
-                                                    .valueStream()
-                                                    .map(JsonNode::asText)
-                                                    .toList())
-                            : "encrypted " + done.path("releases").size() + " files again");
+                    response,
+                    done -> done.changes() != null
+                            ? "submitted for approval: change " + String.join(", ", done.changes())
+                            : "encrypted " + done.releases().size() + " files again");
             return 0;
         }
     }

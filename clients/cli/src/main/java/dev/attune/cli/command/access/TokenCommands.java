@@ -1,11 +1,16 @@
 package dev.attune.cli.command.access;
 
+import static dev.attune.api.ApiValues.emptyToNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.access.CreatedToken;
+import dev.attune.api.access.TokenList;
+import dev.attune.api.access.TokenRequest;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
-import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -16,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -113,30 +117,30 @@ public final class TokenCommands {
             String called = name == null ? "apollo-" + apolloKey : name;
             Role given = role == null ? Role.scoped : role;
             if (signs && role == null) grants.add("*/" + apolloKey + "/*:read,read-secret");
-            var body = CliJson.object()
-                    .put("name", called)
-                    .put("role", given.name().toLowerCase(Locale.ROOT));
-            if (!grants.isEmpty()) body.set("grants", GroupCommands.grants(grants));
-            if (!keyGrants.isEmpty()) body.set("keys", GroupCommands.keyGrants(keyGrants));
-            for (String group : groups) body.withArray("groups").add(group);
-            if (days != null) body.put("validSeconds", TimeUnit.DAYS.toSeconds(days));
-            if (signs) body.put("apolloKey", apolloKey);
+            var body = new TokenRequest(
+                    called,
+                    given.name(),
+                    days == null ? null : TimeUnit.DAYS.toSeconds(days),
+                    emptyToNull(GroupCommands.grants(grants)),
+                    emptyToNull(GroupCommands.keyGrants(keyGrants)),
+                    emptyToNull(groups),
+                    apolloKey);
             Path target = file == null ? null : context.workingDirectory().resolve(file);
             if (target != null) {
                 // Made before the token is, so that a file that cannot be written costs no token.
                 Files.createFile(
                         target, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
-            JsonNode answer;
+            ApiResponse<CreatedToken> answer;
             try {
-                answer = context.client().call(ApiRequest.json("POST", BASE, body));
+                answer = context.client().call(ApiRequest.json("POST", BASE, body), CreatedToken.class);
             } catch (RuntimeException e) {
                 if (target != null) Files.deleteIfExists(target);
                 throw e;
             }
-            String token = answer.path("token").asText();
+            String token = answer.body().token();
             if (target == null) {
-                context.answer(answer, () -> token);
+                context.answer(answer, CreatedToken::token);
             } else {
                 Files.writeString(target, token + "\n", StandardCharsets.UTF_8);
                 context.terminal().say("wrote the token of " + called + " to " + file);
@@ -152,18 +156,16 @@ public final class TokenCommands {
     record ListAll(CommandContext context) implements Callable<Integer> {
         @Override
         public Integer call() {
-            JsonNode tokens = context.client().get(BASE);
-            context.answer(tokens, () -> {
+            var response = context.client().get(BASE, TokenList.class);
+            context.answer(response, tokens -> {
                 var table = Table.of("ID", "NAME", "ROLE", "CREATED", "EXPIRES");
-                for (JsonNode token : tokens.path("tokens")) {
+                for (var token : tokens.tokens()) {
                     table.row(
-                            token.path("id").asText(),
-                            token.path("name").asText(),
-                            token.path("role").asText(),
-                            TimeFormatter.show(token.path("created").asText()),
-                            token.has("expires")
-                                    ? TimeFormatter.show(token.path("expires").asText())
-                                    : "");
+                            token.id(),
+                            token.name(),
+                            token.role(),
+                            TimeFormatter.show(token.created()),
+                            token.expires() != null ? TimeFormatter.show(token.expires()) : "");
                 }
                 return context.show(table);
             });

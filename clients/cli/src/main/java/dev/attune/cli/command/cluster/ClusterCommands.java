@@ -1,6 +1,17 @@
 package dev.attune.cli.command.cluster;
 
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.cluster.AddMemberRequest;
+import dev.attune.api.cluster.ClusterInfo;
+import dev.attune.api.cluster.HistorySettingsRequest;
+import dev.attune.api.cluster.MemberInfo;
+import dev.attune.api.cluster.MemberList;
+import dev.attune.api.cluster.MemberReport;
+import dev.attune.api.cluster.TransferRequest;
+import dev.attune.api.kv.CompactResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
@@ -17,6 +28,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.spi.ToolProvider;
 import org.jspecify.annotations.Nullable;
@@ -65,14 +77,14 @@ public final class ClusterCommands {
     record Status(CommandContext context) implements Callable<Integer> {
         @Override
         public Integer call() {
-            JsonNode status = context.client().get(BASE);
-            context.answer(status, () -> {
+            var response = context.client().get(BASE, ClusterInfo.class);
+            context.answer(response, status -> {
                 var table = Table.of("WHAT", "VALUE");
-                status.properties().forEach(field -> {
+                response.json().properties().forEach(field -> {
                     if (field.getValue().isValueNode())
                         table.row(field.getKey(), field.getValue().asText());
                 });
-                for (JsonNode alarm : status.path("alarms")) table.row("alarm", alarm.asText());
+                for (var alarm : status.alarms()) table.row("alarm", alarm);
                 return context.show(table) + "\n" + membersTable(context, status);
             });
             return 0;
@@ -83,40 +95,43 @@ public final class ClusterCommands {
     record Members(CommandContext context) implements Callable<Integer> {
         @Override
         public Integer call() {
-            JsonNode answer = context.client().get(BASE + "/members");
-            context.answer(answer.path("members"), () -> {
+            var response = context.client().get(BASE + "/members", MemberList.class);
+            context.answer(response.json().path("members"), () -> {
                 var table = Table.of(
                         "MEMBER", "KIND", "LEADER", "BEHIND", "DISK FREE", "VERSION", "INSTANCES", "API ADDRESS");
-                for (JsonNode member : answer.path("members"))
+                for (MemberReport each : response.body().members()) {
+                    MemberInfo member = each.info();
+                    MemberReport.Replica replica = each.replica();
                     table.row(
-                            member.path("id").asText(),
-                            member.path("kind").asText(),
-                            member.path("leader").asBoolean() ? "leader" : "",
-                            member.path("behind").asText(),
-                            diskFree(member),
-                            member.path("version").asText("no answer"),
-                            member.path("instances").asText(),
-                            member.path("apiAddress").asText());
+                            member.id(),
+                            member.kind(),
+                            member.leader() ? "leader" : "",
+                            Objects.toString(replica.behind(), ""),
+                            diskFree(replica),
+                            requireNonNullElse(replica.version(), "no answer"),
+                            Objects.toString(replica.instances(), ""),
+                            orEmpty(member.apiAddress()));
+                }
                 return context.show(table);
             });
             return 0;
         }
 
-        private static String diskFree(JsonNode member) {
-            long all = member.path("diskBytes").asLong();
-            return all == 0 ? "" : member.path("diskFreeBytes").asLong() * 100 / all + " %";
+        private static String diskFree(MemberReport.Replica replica) {
+            long all = requireNonNullElse(replica.diskBytes(), 0L);
+            return all == 0 ? "" : requireNonNullElse(replica.diskFreeBytes(), 0L) * 100 / all + " %";
         }
     }
 
-    private static String membersTable(CommandContext context, JsonNode answer) {
+    private static String membersTable(CommandContext context, ClusterInfo answer) {
         var table = Table.of("MEMBER", "KIND", "LEADER", "PEER ADDRESS", "API ADDRESS");
-        for (JsonNode member : answer.path("members")) {
+        for (var member : answer.members()) {
             table.row(
-                    member.path("id").asText(),
-                    member.path("kind").asText(),
-                    member.path("leader").asBoolean() ? "leader" : "",
-                    member.path("peerAddress").asText(),
-                    member.path("apiAddress").asText());
+                    member.id(),
+                    member.kind(),
+                    member.leader() ? "leader" : "",
+                    orEmpty(member.peerAddress()),
+                    orEmpty(member.apiAddress()));
         }
         return context.show(table);
     }
@@ -139,7 +154,7 @@ public final class ClusterCommands {
 
         @Override
         public Integer call() {
-            var body = CliJson.object().put("id", id).put("peerAddress", peerAddress);
+            var body = new AddMemberRequest(id, peerAddress, null, null);
             JsonNode answer = context.client().call(ApiRequest.json("POST", BASE + "/members", body));
             context.answer(
                     answer,
@@ -219,7 +234,7 @@ public final class ClusterCommands {
 
         @Override
         ApiRequest request() {
-            return ApiRequest.json("POST", BASE + "/transfer", CliJson.object().put("to", id));
+            return ApiRequest.json("POST", BASE + "/transfer", new TransferRequest(id));
         }
 
         @Override
@@ -257,16 +272,12 @@ public final class ClusterCommands {
         @Override
         public Integer call() {
             if (keepMinutes != null || keepRevisions != null) {
-                var settings = CliJson.object();
-                if (keepMinutes != null) settings.put("keepMinutes", keepMinutes);
-                if (keepRevisions != null) settings.put("keepRevisions", keepRevisions);
+                var settings = new HistorySettingsRequest(keepMinutes, keepRevisions);
                 context.client().call(ApiRequest.json("PUT", BASE + "/history", settings));
             }
-            JsonNode answer = context.client().call(ApiRequest.of("POST", BASE + "/compact"));
+            var response = context.client().call(ApiRequest.of("POST", BASE + "/compact"), CompactResponse.class);
             context.answer(
-                    answer,
-                    () -> "deleted earlier values from before revision "
-                            + answer.path("compactedBefore").asLong());
+                    response, answer -> "deleted earlier values from before revision " + answer.compactedBefore());
             return 0;
         }
     }

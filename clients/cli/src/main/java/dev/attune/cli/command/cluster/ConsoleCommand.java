@@ -1,6 +1,6 @@
 package dev.attune.cli.command.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.access.SessionLink;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.Connection;
@@ -19,11 +19,11 @@ public record ConsoleCommand(CommandContext context) implements Callable<Integer
     @Override
     public Integer call() {
         Connection connection = context.connection();
-        ObjectNode link = (ObjectNode) new ApiClient(connection).call(ApiRequest.of("POST", "/api/v1/session/links"));
+        var link = new ApiClient(connection).call(ApiRequest.of("POST", "/api/v1/session/links"), SessionLink.class);
         // After the # nothing is sent to any server or written into its log.
         String url = connection.endpoints().get(0).toString().replaceFirst("/*$", "") + "/console/#code="
-                + link.remove("code").asText();
-        context.answer(link.put("url", url), () -> url);
+                + link.body().code();
+        context.answer(link.without("code").put("url", url), () -> url);
         return 0;
     }
 }

@@ -1,8 +1,11 @@
 package dev.attune.cli.command.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.access.TokenInfo;
+import dev.attune.api.access.TokenList;
+import dev.attune.api.cluster.MemberList;
+import dev.attune.api.cluster.MemberReport;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.doctor.Diagnosis;
@@ -28,7 +31,8 @@ record DoctorCommand(CommandContext context) implements Callable<Integer> {
     @Override
     public Integer call() {
         ApiClient client = context.client();
-        JsonNode members = client.get("/api/v1/cluster/members").path("members");
+        List<MemberReport> members =
+                client.get("/api/v1/cluster/members", MemberList.class).body().members();
         List<Finding> findings = Diagnosis.of(members, tokens(client, members), Instant.now());
         boolean healthy = findings.stream().noneMatch(each -> each.severity() == Finding.Severity.PROBLEM);
         ObjectNode json = CliJson.object().put("healthy", healthy);
@@ -50,13 +54,13 @@ record DoctorCommand(CommandContext context) implements Callable<Integer> {
     }
 
     /** None where they cannot be read: that takes an administrator and a leader. */
-    private static JsonNode tokens(ApiClient client, JsonNode members) {
-        if (members.valueStream().noneMatch(each -> each.path("leader").asBoolean() && each.has("version")))
-            return CliJson.array();
+    private static List<TokenInfo> tokens(ApiClient client, List<MemberReport> members) {
+        if (members.stream()
+                .noneMatch(each -> each.info().leader() && each.replica().version() != null)) return List.of();
         try {
-            return client.get("/api/v1/tokens").path("tokens");
+            return client.get("/api/v1/tokens", TokenList.class).body().tokens();
         } catch (AttuneException refused) {
-            return CliJson.array();
+            return List.of();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.RetentionResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import java.util.concurrent.Callable;
@@ -23,9 +23,11 @@ public final class PruneCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode done = context.client()
-                .call(ApiRequest.of("POST", "/api/v1/envs/" + ApiRequest.encode(environment) + "/retention"));
-        context.answer(done, () -> "removed " + done.path("removed").asLong() + " releases");
+        var response = context.client()
+                .call(
+                        ApiRequest.of("POST", "/api/v1/envs/" + ApiRequest.encode(environment) + "/retention"),
+                        RetentionResponse.class);
+        context.answer(response, done -> "removed " + done.removed() + " releases");
         return 0;
     }
 }

@@ -1,11 +1,14 @@
 package dev.attune.cli.command.files;
 
+import static dev.attune.api.ApiValues.orEmpty;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.attune.api.files.PublishResponse;
+import dev.attune.api.instances.OutcomeResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
-import dev.attune.cli.command.support.FileApi;
+import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
@@ -30,77 +33,77 @@ final class ReleaseWarnings {
     /**
      * Prints the warnings.
      *
-     * @param release the answer to the release
+     * @param response the answer to the release
      * @return the exit code: 1 when every instance rejected it
      */
-    static int of(CommandContext context, Coordinate file, JsonNode release) throws InterruptedException {
-        for (JsonNode each : release.path("tuned"))
+    static int of(CommandContext context, Coordinate file, JsonNode response) throws InterruptedException {
+        PublishResponse release = CliJson.read(response, PublishResponse.class);
+        for (var each : orEmpty(release.tuned()))
             context.terminal()
-                    .say("attune: " + each.path("key").asText() + " stays at "
-                            + each.path("tuned").asText() + ", as tuned by policy "
-                            + each.path("policy").asText() + ". To return to "
-                            + each.path("declared").asText() + ", use attune set.");
+                    .say("attune: " + each.key() + " stays at "
+                            + each.tuned() + ", as tuned by policy "
+                            + each.policy() + ". To return to "
+                            + each.declared() + ", use attune set.");
         List<String> open = new ArrayList<>();
-        release.path("unresolved").forEach(name -> open.add("${" + name.asText() + "}"));
+        orEmpty(release.unresolved()).forEach(name -> open.add("${" + name + "}"));
         if (!open.isEmpty())
             context.terminal()
                     .say("attune: no file defines " + String.join(", ", open)
                             + ". The program has to, or give it a default, as in ${name:default}.");
-        return release.path("created").asBoolean() ? rejections(context, file, FileApi.release(release)) : 0;
+        return release.created() ? rejections(context, file, release.info().release()) : 0;
     }
 
     private static int rejections(CommandContext context, Coordinate file, long release) throws InterruptedException {
-        JsonNode outcome = decided(context.client(), file, release);
-        int rejected = outcome.path("rejected").asInt();
-        int all = outcome.path("instances").asInt();
+        OutcomeResponse outcome = decided(context.client(), file, release);
+        int rejected = outcome.rejected();
+        int all = outcome.instances();
         describeKeys(outcome).forEach(context.terminal()::say);
         if (rejected == 0) return 0;
-        List<String> reasons = new ArrayList<>();
-        outcome.path("reasons").forEach(each -> reasons.add(each.asText()));
-        boolean failed = outcome.path("keys").findValuesAsText("effect").contains(KeyStatus.Effect.FAILED.label());
+        boolean failed =
+                outcome.keys().stream().anyMatch(each -> each.effect().equals(KeyStatus.Effect.FAILED.label()));
         String what = failed
                 ? "rejected or failed to apply release " + release
                 : "rejected release " + release + " and keep the one they had";
         context.terminal()
-                .say("attune: " + rejected + " of " + all + " instances " + what + ": " + String.join("; ", reasons));
+                .say("attune: " + rejected + " of " + all + " instances " + what + ": "
+                        + String.join("; ", outcome.reasons()));
         return rejected == all ? 1 : 0;
     }
 
     /** Returns one line for each effect, with the keys that have it. Returns nothing if no instance is connected. */
-    static List<String> describeKeys(JsonNode outcome) {
-        int all = outcome.path("instances").asInt();
+    static List<String> describeKeys(OutcomeResponse outcome) {
+        int all = outcome.instances();
         Map<String, List<String>> groups = new LinkedHashMap<>();
-        for (JsonNode each : outcome.path("keys")) {
-            String heading = KeyEffectText.describe(each.path("effect").asText()) + " on "
-                    + each.path("instances").asInt() + " of " + all + " instances";
+        for (var each : outcome.keys()) {
+            String heading =
+                    KeyEffectText.describe(each.effect()) + " on " + each.instances() + " of " + all + " instances";
             groups.computeIfAbsent(heading, none -> new ArrayList<>()).add(KeyEffectText.keyWithDetail(each));
         }
         List<String> lines = new ArrayList<>();
         groups.forEach((heading, keys) -> lines.add(heading + ": " + KeyEffectText.join(keys)));
-        int unknown = outcome.path("keysUnknown").asInt();
+        int unknown = outcome.keysUnknown();
         if (unknown > 0) lines.add("effect unknown on " + unknown + " instances that do not report key statuses");
-        int open =
-                all - outcome.path("applied").asInt() - outcome.path("rejected").asInt();
+        int open = all - outcome.applied() - outcome.rejected();
         if (open > 0) lines.add("no report yet from " + open + " of " + all + " instances; see attune instances");
         return lines;
     }
 
     /** What the instances made of it, once all have decided or the time is over. */
-    private static JsonNode decided(ApiClient client, Coordinate file, long release) throws InterruptedException {
+    private static OutcomeResponse decided(ApiClient client, Coordinate file, long release)
+            throws InterruptedException {
         String path = FileAddress.path(file, "/outcome") + "&release=" + release;
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
         try {
             while (true) {
-                JsonNode outcome = client.get(path);
-                int open = outcome.path("instances").asInt()
-                        - outcome.path("applied").asInt()
-                        - outcome.path("rejected").asInt();
+                OutcomeResponse outcome =
+                        client.get(path, OutcomeResponse.class).body();
+                int open = outcome.instances() - outcome.applied() - outcome.rejected();
                 if (open <= 0 || System.nanoTime() - end >= 0) return outcome;
                 Thread.sleep(PAUSE_MILLIS);
             }
         } catch (AttuneException e) {
             // The release is made; an older node, or a token that may not read, leaves it at that.
-            return MissingNode.getInstance();
+            return new OutcomeResponse(release, 0, 0, 0, List.of(), 0, List.of());
         }
     }
 }

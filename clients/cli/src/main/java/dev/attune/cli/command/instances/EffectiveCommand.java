@@ -1,6 +1,9 @@
 package dev.attune.cli.command.instances;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.instances.EffectiveResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.output.Table;
@@ -55,37 +58,38 @@ public final class EffectiveCommand implements Callable<Integer> {
         if (parts.length != 2) throw new IllegalArgumentException("application: " + address + " (expected: env/app)");
         StringJoiner pairs = new StringJoiner(",");
         labels.forEach((key, value) -> pairs.add(key + "=" + value));
-        JsonNode answer = context.client()
-                .get("/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps/" + ApiRequest.encode(parts[1])
-                        + "/effective?cluster=" + ApiRequest.encode(cluster) + "&dataCentre="
-                        + ApiRequest.encode(dataCentre) + "&instance=" + ApiRequest.encode(instance) + "&ip="
-                        + ApiRequest.encode(ip) + "&labels=" + ApiRequest.encode(pairs.toString()));
-        context.answer(answer, () -> {
+        var response = context.client()
+                .get(
+                        "/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps/" + ApiRequest.encode(parts[1])
+                                + "/effective?cluster=" + ApiRequest.encode(cluster) + "&dataCentre="
+                                + ApiRequest.encode(dataCentre) + "&instance=" + ApiRequest.encode(instance) + "&ip="
+                                + ApiRequest.encode(ip) + "&labels=" + ApiRequest.encode(pairs.toString()),
+                        EffectiveResponse.class);
+        context.answer(response, answer -> {
             Table table = Table.of("FILE", "KEY", "VALUE", "LAYER");
-            for (JsonNode file : answer.path("files"))
-                for (JsonNode key : file.path("keys"))
+            for (var file : answer.files())
+                for (var key : file.keys())
                     table.row(
-                            file.path("file").asText(),
-                            key.path("key").asText(),
-                            key.path(key.has("value") ? "value" : "maskedValue").asText(),
-                            key.path("layer").asText() + describeTuning(key));
+                            file.file(),
+                            key.key(),
+                            requireNonNullElse(key.value(), orEmpty(key.maskedValue())),
+                            key.layer() + describeTuning(key));
             return context.show(table);
         });
-        if (answer.path("files").isEmpty())
+        EffectiveResponse answer = response.body();
+        if (answer.files().isEmpty())
             context.terminal().say("attune: " + address + " has no files; 'attune list' shows what exists");
         Set<String> open = new TreeSet<>();
-        for (JsonNode file : answer.path("files"))
-            for (JsonNode key : file.path("keys"))
-                key.path("unresolved").forEach(name -> open.add("${" + name.asText() + "}"));
+        for (var file : answer.files())
+            for (var key : file.keys()) orEmpty(key.unresolved()).forEach(name -> open.add("${" + name + "}"));
         if (!open.isEmpty())
             context.terminal().say("attune: no file defines " + String.join(", ", open) + ". The program has to.");
         return 0;
     }
 
-    private static String describeTuning(JsonNode key) {
-        return key.has("tunedBy")
-                ? " (tuned by policy " + key.path("tunedBy").asText() + "; declared: "
-                        + key.path("declared").asText() + ")"
+    private static String describeTuning(EffectiveResponse.Key key) {
+        return key.tunedBy() != null
+                ? " (tuned by policy " + key.tunedBy() + "; declared: " + key.declared() + ")"
                 : "";
     }
 }

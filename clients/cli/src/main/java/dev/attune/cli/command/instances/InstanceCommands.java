@@ -1,6 +1,10 @@
 package dev.attune.cli.command.instances;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+
+import dev.attune.api.instances.ImpactResponse;
+import dev.attune.api.instances.InstanceList;
+import dev.attune.api.instances.UnusedKeyList;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
@@ -8,6 +12,7 @@ import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.cli.output.Table;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,8 +55,8 @@ public final class InstanceCommands {
         @Override
         public Integer call() {
             if (restartRequired) return PendingRestarts.show(context, address);
-            JsonNode answer = context.client().get(path(address, "instances"));
-            context.answer(answer, () -> {
+            var response = context.client().get(path(address, "instances"), InstanceList.class);
+            context.answer(response, answer -> {
                 Table table = Table.of(
                         "INSTANCE",
                         "NODE",
@@ -63,21 +68,20 @@ public final class InstanceCommands {
                         "STATE",
                         "REASON",
                         "KEYS");
-                for (JsonNode each : answer.path("instances"))
-                    for (JsonNode file : each.path("files"))
+                for (var each : answer.instances())
+                    for (var file : each.files())
                         table.row(
-                                each.path("id").asText(),
-                                each.path("node").asText(),
-                                each.path("cluster").asText(),
-                                TimeFormatter.show(each.path("connected").asText()),
-                                file.path("file").asText(),
-                                file.path("offered").asText(),
-                                file.path(file.path("state").asText().equals("applied") ? "release" : "running")
-                                        .asText("unknown"),
-                                each.path("follower").asBoolean()
-                                        ? "not reported"
-                                        : file.path("state").asText(),
-                                file.path("reason").asText(),
+                                each.info().id(),
+                                each.info().node(),
+                                each.info().cluster(),
+                                TimeFormatter.show(each.info().connected()),
+                                file.file(),
+                                Objects.toString(file.offered(), ""),
+                                file.state().equals("applied")
+                                        ? Long.toString(file.release())
+                                        : Objects.toString(file.running(), "unknown"),
+                                each.info().follower() ? "not reported" : file.state(),
+                                orEmpty(file.reason()),
                                 KeyEffectText.summarize(file));
                 return context.show(table);
             });
@@ -101,16 +105,11 @@ public final class InstanceCommands {
 
         @Override
         public Integer call() {
-            JsonNode answer = context.client().get(FileAddress.path(argument.file(), "/blast"));
-            context.answer(answer, () -> {
+            var response = context.client().get(FileAddress.path(argument.file(), "/blast"), ImpactResponse.class);
+            context.answer(response, answer -> {
                 Table table = Table.of("INSTANCE", "APPLICATION", "CLUSTER", "IP", "NODE");
-                for (JsonNode each : answer.path("instances"))
-                    table.row(
-                            each.path("id").asText(),
-                            each.path("application").asText(),
-                            each.path("cluster").asText(),
-                            each.path("ip").asText(),
-                            each.path("node").asText());
+                for (var each : answer.instances())
+                    table.row(each.id(), each.application(), each.cluster(), each.ip(), each.node());
                 return context.show(table);
             });
             return 0;
@@ -131,16 +130,11 @@ public final class InstanceCommands {
 
         @Override
         public Integer call() {
-            JsonNode answer = context.client().get(path(address, "unused-keys"));
-            context.answer(answer, () -> {
+            var response = context.client().get(path(address, "unused-keys"), UnusedKeyList.class);
+            context.answer(response, answer -> {
                 Table table = Table.of("FILE", "CLUSTER", "KEY");
-                for (JsonNode each : answer.path("keys"))
-                    table.row(
-                            each.path("file").asText(),
-                            each.path("cluster").asText(),
-                            each.path("key").asText());
-                return context.show(table) + answer.path("instances").asLong()
-                        + " running instances report which keys they read\n";
+                for (var each : answer.keys()) table.row(each.file(), each.cluster(), each.key());
+                return context.show(table) + answer.instances() + " running instances report which keys they read\n";
             });
             return 0;
         }

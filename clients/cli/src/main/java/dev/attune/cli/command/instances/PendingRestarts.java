@@ -1,13 +1,19 @@
 package dev.attune.cli.command.instances;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.instances.InstanceList;
+import dev.attune.api.instances.InstanceSearchResponse;
+import dev.attune.api.instances.InstanceStatus;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.config.KeyStatus;
+import java.util.List;
 
 /** Lists the instances that need a restart to use a released value. */
 final class PendingRestarts {
@@ -26,31 +32,34 @@ final class PendingRestarts {
         ArrayNode instances = all.putArray("instances");
         String after = "";
         do {
-            JsonNode page = context.client().get(path + (after.isEmpty() ? "" : "&after=" + ApiRequest.encode(after)));
-            page.path("instances").forEach(instances::add);
-            after = page.path("after").asText("");
+            var page = context.client()
+                    .get(
+                            path + (after.isEmpty() ? "" : "&after=" + ApiRequest.encode(after)),
+                            InstanceSearchResponse.class);
+            page.json().path("instances").forEach(instances::add);
+            after = orEmpty(page.body().after());
         } while (!after.isEmpty());
         context.answer(
-                all,
-                () -> instances.isEmpty()
+                new ApiResponse<>(all, InstanceList.class),
+                list -> instances.isEmpty()
                         ? "no instance reports that it needs a restart"
-                        : context.show(table(instances)));
+                        : context.show(table(list.instances())));
         return 0;
     }
 
-    private static Table table(ArrayNode instances) {
+    private static Table table(List<InstanceStatus> instances) {
         Table table = Table.of("INSTANCE", "APPLICATION", "IP", "FILE", "KEY", "DETAIL");
-        for (JsonNode instance : instances)
-            for (JsonNode file : instance.path("files"))
-                for (JsonNode key : file.path("keys"))
-                    if (key.path("effect").asText().equals(EFFECT))
+        for (var instance : instances)
+            for (var file : instance.files())
+                for (var key : orEmpty(file.keys()))
+                    if (key.effect().equals(EFFECT))
                         table.row(
-                                instance.path("id").asText(),
-                                instance.path("application").asText(),
-                                instance.path("ip").asText(),
-                                file.path("file").asText(),
-                                key.path("key").asText(),
-                                key.path("detail").asText());
+                                instance.info().id(),
+                                instance.info().application(),
+                                instance.info().ip(),
+                                file.file(),
+                                key.key(),
+                                key.detail());
         return table;
     }
 }

@@ -1,6 +1,9 @@
 package dev.attune.cli.command.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.kv.KvDeleteResponse;
+import dev.attune.api.kv.KvPutResponse;
+import dev.attune.api.kv.KvRangeResponse;
+import dev.attune.api.kv.TxnResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
@@ -42,11 +45,9 @@ public final class KvCommands {
     }
 
     /** Bytes of the API as people read them: text, or Base64 with a mark. */
-    static String show(JsonNode node, String name) {
-        if (node.has(name)) return node.path(name).asText();
-        return node.has(name + "Base64")
-                ? "base64:" + node.path(name + "Base64").asText()
-                : "";
+    static String show(@Nullable String text, @Nullable String base64) {
+        if (text != null) return text;
+        return base64 == null ? "" : "base64:" + base64;
     }
 
     @Command(mixinStandardHelpOptions = true, description = "Print the value of a key.")
@@ -128,8 +129,8 @@ public final class KvCommands {
                 separator = "&";
             }
             if (ifRevision != null) path += separator + "prevRevision=" + ifRevision;
-            JsonNode answer = context.client().call(ApiRequest.raw("PUT", path, bytes));
-            context.answer(answer, () -> "revision " + answer.path("revision").asLong());
+            var response = context.client().call(ApiRequest.raw("PUT", path, bytes), KvPutResponse.class);
+            context.answer(response, answer -> "revision " + answer.revision());
             return 0;
         }
     }
@@ -151,11 +152,8 @@ public final class KvCommands {
         @Override
         public Integer call() {
             String path = prefix ? BASE + "?prefix=" + ApiRequest.encode(key) : keyPath(key);
-            JsonNode answer = context.client().call(ApiRequest.of("DELETE", path));
-            context.answer(
-                    answer,
-                    () -> "deleted " + answer.path("deleted").asLong() + " at revision "
-                            + answer.path("revision").asLong());
+            var response = context.client().call(ApiRequest.of("DELETE", path), KvDeleteResponse.class);
+            context.answer(response, answer -> "deleted " + answer.deleted() + " at revision " + answer.revision());
             return 0;
         }
     }
@@ -194,20 +192,22 @@ public final class KvCommands {
         @Override
         public Integer call() {
             ApiClient client = context.client();
-            JsonNode answer = client.get(BASE + "?prefix=" + ApiRequest.encode(prefix) + "&revision=" + revision
-                    + "&limit=" + limit + (keysOnly ? "&keysOnly=true" : ""));
-            context.answer(answer, () -> {
+            var response = client.get(
+                    BASE + "?prefix=" + ApiRequest.encode(prefix) + "&revision=" + revision + "&limit=" + limit
+                            + (keysOnly ? "&keysOnly=true" : ""),
+                    KvRangeResponse.class);
+            context.answer(response, answer -> {
                 var table = Table.of("KEY", "REVISION", "VERSION", "VALUE");
-                for (JsonNode key : answer.path("keys")) {
+                for (var key : answer.range().keys()) {
                     table.row(
-                            show(key, "key"),
-                            key.path("modRevision").asLong(),
-                            key.path("version").asLong(),
-                            show(key, "value"));
+                            show(key.key(), key.keyBase64()),
+                            key.modRevision(),
+                            key.version(),
+                            show(key.value(), key.valueBase64()));
                 }
-                boolean more = answer.path("more").asBoolean();
+                boolean more = answer.range().more();
                 return context.show(table)
-                        + (more ? "… of " + answer.path("count").asLong() + " keys; --limit shows more\n" : "");
+                        + (more ? "… of " + answer.range().count() + " keys; --limit shows more\n" : "");
             });
             return 0;
         }
@@ -238,13 +238,15 @@ public final class KvCommands {
         @Override
         public Integer call() throws IOException {
             byte[] body = InputReader.read(source, context.terminal(), context.workingDirectory());
-            JsonNode answer = context.client()
-                    .call(ApiRequest.raw("POST", BASE + "/txn", body).with("Content-Type", "application/json"));
+            var response = context.client()
+                    .call(
+                            ApiRequest.raw("POST", BASE + "/txn", body).with("Content-Type", "application/json"),
+                            TxnResponse.class);
             context.answer(
-                    answer,
-                    () -> "did '" + (answer.path("succeeded").asBoolean() ? "then" : "else") + "' at revision "
-                            + answer.path("revision").asLong() + "\n"
-                            + CliJson.pretty(answer.path("results")));
+                    response,
+                    answer -> "did '" + (answer.succeeded() ? "then" : "else") + "' at revision "
+                            + answer.revision() + "\n"
+                            + CliJson.pretty(CliJson.tree(answer.results())));
             return 0;
         }
     }

@@ -1,6 +1,9 @@
 package dev.attune.cli.command.kv;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.events.CancelledEvent;
+import dev.attune.api.kv.KvChangeEvent;
+import dev.attune.api.kv.KvEntry;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.EventStream;
@@ -70,27 +73,26 @@ final class KvWatchCommand implements Callable<Integer> {
     private long show(EventStream.ServerEvent event, long room) {
         JsonNode data = CliJson.parse(event.data().getBytes(StandardCharsets.UTF_8));
         if (event.type().equals("cancelled")) {
-            boolean compacted = data.path("code").asText().equals(ErrorCode.COMPACTED.name());
-            throw new AttuneException(
-                    compacted ? ErrorCode.COMPACTED : ErrorCode.UNAVAILABLE,
-                    data.path("detail").asText());
+            CancelledEvent cancelled = CliJson.read(data, CancelledEvent.class);
+            boolean compacted = cancelled.code().equals(ErrorCode.COMPACTED.name());
+            throw new AttuneException(compacted ? ErrorCode.COMPACTED : ErrorCode.UNAVAILABLE, cancelled.detail());
         }
         if (!event.type().equals("change")) return 0;
-        long shown = 0;
-        for (JsonNode change : data.path("events")) {
-            if (shown == room) break;
-            shown++;
-            if (context.json()) {
-                context.terminal().print(CliJson.line(change));
-            } else {
-                String value =
-                        change.path("type").asText().equals("put") ? " = " + KvCommands.show(change, "value") : "";
-                context.terminal()
-                        .print(data.path("revision").asLong() + " "
-                                + change.path("type").asText() + " "
-                                + SafeText.line(KvCommands.show(change, "key") + value));
-            }
-        }
+        KvChangeEvent changed = CliJson.read(data, KvChangeEvent.class);
+        int shown = (int) Math.min(room, changed.events().size());
+        for (int i = 0; i < shown; i++)
+            context.terminal()
+                    .print(
+                            context.json()
+                                    ? CliJson.line(data.path("events").get(i))
+                                    : changed.revision() + " "
+                                            + describe(changed.events().get(i)));
         return shown;
+    }
+
+    private static String describe(KvChangeEvent.Entry change) {
+        KvEntry entry = change.current();
+        String value = change.type().equals("put") ? " = " + KvCommands.show(entry.value(), entry.valueBase64()) : "";
+        return change.type() + " " + SafeText.line(KvCommands.show(entry.key(), entry.keyBase64()) + value);
     }
 }

@@ -12,11 +12,10 @@ import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.TimeFormatter;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
-import dev.attune.config.record.Records;
 import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.util.List;
@@ -47,15 +46,11 @@ public final class NotifyCommands {
     }
 
     /** Sends a request, and prints the response as JSON or as {@code text} renders it. */
-    private static <T> T send(CommandContext context, ApiRequest request, Class<T> type, Function<T, String> text) {
-        byte[] body = context.client().bytes(request);
-        T response = Records.read(Bytes.wrap(body), type);
-        context.answer(CliJson.parse(body), () -> text.apply(response));
-        return response;
-    }
-
-    private static ApiRequest json(String method, String path, Object body) {
-        return ApiRequest.json(method, path, CliJson.parse(Records.write(body).toArray()));
+    private static <T extends Record> T send(
+            CommandContext context, ApiRequest request, Class<T> type, Function<T, String> text) {
+        ApiResponse<T> response = context.client().call(request, type);
+        context.answer(response, text);
+        return response.body();
     }
 
     private static String environmentPath(String environment) {
@@ -97,7 +92,7 @@ public final class NotifyCommands {
         public Integer call() {
             ApiRequest request = origins.isEmpty()
                     ? ApiRequest.get(DESTINATIONS)
-                    : json("POST", DESTINATIONS, new Destinations(origins));
+                    : ApiRequest.json("POST", DESTINATIONS, new Destinations(origins));
             send(context, request, Destinations.class, NotifyCommands::render);
             return 0;
         }
@@ -186,7 +181,7 @@ public final class NotifyCommands {
                     new ChannelRequest(type, url, key, withoutBlanks(events), withoutBlanks(applications));
             send(
                     context,
-                    json("PUT", path, request),
+                    ApiRequest.json("PUT", path, request),
                     SavedChannelResponse.class,
                     saved -> "saved " + address + ": " + saved.channel().type() + " at "
                             + saved.channel().destination()

@@ -1,8 +1,14 @@
 package dev.attune.cli.command.rollout;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.orEmpty;
+
+import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.changes.ChangeList;
+import dev.attune.api.changes.ChangeRequest;
+import dev.attune.api.files.FileResponse;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
@@ -12,7 +18,6 @@ import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.UnifiedDiff;
-import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -23,6 +28,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -72,11 +78,9 @@ public final class ChangeCommands {
         return "/api/v1/envs/" + ApiRequest.encode(environment) + "/changes" + more;
     }
 
-    private static void told(CommandContext context, JsonNode change) {
+    private static void sendAndPrint(CommandContext context, ApiClient client, ApiRequest request) {
         context.answer(
-                change,
-                () -> "change " + change.path("id").asText() + " is "
-                        + change.path("state").asText());
+                client.call(request, ChangeInfo.class), change -> "change " + change.id() + " is " + change.state());
     }
 
     @Command(
@@ -110,46 +114,55 @@ public final class ChangeCommands {
         @Override
         public Integer call() throws IOException {
             ApiClient client = context.client();
-            ObjectNode body = CliJson.object().put("message", message);
-            ArrayNode edits = body.putArray("edits");
+            List<ChangeRequest.Edit> edits = new ArrayList<>();
             for (Map.Entry<String, String> put : puts.entrySet()) {
                 byte[] text = InputReader.read(put.getValue(), context.terminal(), context.workingDirectory());
-                ObjectNode edit = edit(client, edits, put.getKey());
-                edit.put("text", InputReader.text(keepTunedValues(client, edit, text), put.getValue()));
+                Coordinate file = FileAddress.parse(environment + "/" + put.getKey(), null);
+                long base = base(client, file);
+                edits.add(toEdit(
+                        file,
+                        base,
+                        InputReader.text(base == 0 ? text : keepTunedValues(client, file, text), put.getValue())));
             }
-            for (String delete : deletes) edit(client, edits, delete);
-            told(context, client.call(ApiRequest.json("POST", path(environment, ""), body)));
+            for (String delete : deletes) {
+                Coordinate file = FileAddress.parse(environment + "/" + delete, null);
+                edits.add(toEdit(file, base(client, file), null));
+            }
+            var body = new ChangeRequest(message, edits);
+            sendAndPrint(context, client, ApiRequest.json("POST", path(environment, ""), body));
             return 0;
         }
 
         /** A change names its base release and is released as written, so the tuned values must be in its content. */
-        private byte[] keepTunedValues(ApiClient client, ObjectNode edit, byte[] text) {
-            if (edit.path("base").asLong() == 0) return text;
-            ObjectNode body = CliJson.object();
-            body.putArray("files")
-                    .add(edit.deepCopy()
-                            .retain("application", "cluster", "file")
-                            .put("base64", Base64.getEncoder().encodeToString(text)));
-            JsonNode checked = client.call(ApiRequest.json(
-                            "POST", "/api/v1/envs/" + ApiRequest.encode(environment) + "/import/check", body))
-                    .at("/files/0");
-            return checked.path("tuned").isEmpty()
+        private byte[] keepTunedValues(ApiClient client, Coordinate file, byte[] text) {
+            var entry = new ImportCheckRequest.Entry(
+                    file.application(),
+                    file.cluster(),
+                    file.file(),
+                    Base64.getEncoder().encodeToString(text));
+            var request = ApiRequest.json(
+                    "POST",
+                    "/api/v1/envs/" + ApiRequest.encode(environment) + "/import/check",
+                    new ImportCheckRequest(null, List.of(entry)));
+            var checked = client.call(request, ImportCheckResponse.class)
+                    .body()
+                    .files()
+                    .get(0);
+            return checked.tuned() == null
                     ? text
-                    : Base64.getDecoder().decode(checked.path("base64").asText());
+                    : Base64.getDecoder().decode(Objects.requireNonNull(checked.base64()));
         }
 
-        private ObjectNode edit(ApiClient client, ArrayNode edits, String address) {
-            Coordinate file = FileAddress.parse(environment + "/" + address, null);
-            return edits.addObject()
-                    .put("application", file.application())
-                    .put("cluster", file.cluster())
-                    .put("file", file.file())
-                    .put("base", base(client, file));
+        private static ChangeRequest.Edit toEdit(Coordinate file, long base, @Nullable String text) {
+            return new ChangeRequest.Edit(file.application(), file.cluster(), file.file(), base, text, null);
         }
 
         private static long base(ApiClient client, Coordinate file) {
             try {
-                return FileApi.release(new FileApi(client).get(file, null));
+                return client.get(FileAddress.path(file, ""), FileResponse.class)
+                        .body()
+                        .info()
+                        .release();
             } catch (AttuneException e) {
                 if (e.code() == ErrorCode.NOT_FOUND) return 0;
                 throw e;
@@ -170,17 +183,17 @@ public final class ChangeCommands {
 
         @Override
         public Integer call() {
-            JsonNode changes = context.client().get(path(environment, ""));
-            context.answer(changes, () -> {
+            var response = context.client().get(path(environment, ""), ChangeList.class);
+            context.answer(response, changes -> {
                 Table table = Table.of("CHANGE", "STATE", "AUTHOR", "CREATED", "FILES", "MESSAGE");
-                for (JsonNode each : changes.path("changes"))
+                for (var each : changes.changes())
                     table.row(
-                            each.path("id").asText(),
-                            each.path("state").asText(),
-                            each.path("author").asText(),
-                            TimeFormatter.show(each.path("created").asText()),
-                            each.path("edits").size(),
-                            each.path("message").asText());
+                            each.id(),
+                            each.state(),
+                            each.author(),
+                            TimeFormatter.show(each.created()),
+                            each.edits().size(),
+                            each.message());
                 return context.show(table);
             });
             return 0;
@@ -204,41 +217,32 @@ public final class ChangeCommands {
         @Override
         public Integer call() {
             ApiClient client = context.client();
-            JsonNode change = client.get(path(environment, "/" + ApiRequest.encode(id)));
-            context.answer(change, () -> {
+            var response = client.get(path(environment, "/" + ApiRequest.encode(id)), ChangeInfo.class);
+            context.answer(response, change -> {
                 StringBuilder out = new StringBuilder();
-                out.append("change ")
-                        .append(id)
-                        .append(" by ")
-                        .append(change.path("author").asText());
-                out.append(": ").append(change.path("state").asText()).append('\n');
-                if (change.hasNonNull("digest"))
-                    out.append("digest ").append(change.path("digest").asText()).append('\n');
-                if (change.hasNonNull("due"))
+                out.append("change ").append(id).append(" by ").append(change.author());
+                out.append(": ").append(change.state()).append('\n');
+                if (change.digest() != null)
+                    out.append("digest ").append(change.digest()).append('\n');
+                if (change.due() != null)
                     out.append("scheduled for ")
-                            .append(TimeFormatter.show(change.path("due").asText()))
+                            .append(TimeFormatter.show(change.due()))
                             .append('\n');
-                if (change.hasNonNull("note"))
-                    out.append(change.path("note").asText()).append('\n');
-                for (JsonNode each : change.path("edits")) out.append(difference(client, each));
+                if (change.note() != null) out.append(change.note()).append('\n');
+                for (var each : change.edits()) out.append(difference(client, each));
                 return out.toString();
             });
             return 0;
         }
 
-        private String difference(ApiClient client, JsonNode edit) {
-            Coordinate file = new Coordinate(
-                    environment,
-                    edit.path("application").asText(),
-                    edit.path("cluster").asText(),
-                    edit.path("file").asText());
-            long base = edit.path("base").asLong();
+        private String difference(ApiClient client, ChangeInfo.Edit edit) {
+            Coordinate file = new Coordinate(environment, edit.application(), edit.cluster(), edit.file());
+            long base = edit.base();
             String old = base == 0
                     ? ""
                     : InputReader.text(new FileApi(client).content(file, base).bytes(), "release " + base);
             String name = FileAddress.show(file);
-            return UnifiedDiff.of(
-                    name + " release " + base, old, name, edit.path("text").asText(""));
+            return UnifiedDiff.of(name + " release " + base, old, name, orEmpty(edit.text()));
         }
     }
 
@@ -279,7 +283,7 @@ public final class ChangeCommands {
             String why = hasReason(step) && !message.isEmpty() ? "?message=" + ApiRequest.encode(message) : "";
             String reviewed = digest.isEmpty() ? "" : "?digest=" + ApiRequest.encode(digest);
             String path = path(environment, "/" + ApiRequest.encode(id) + "/" + step + why + reviewed);
-            told(context, context.client().call(ApiRequest.of("POST", path)));
+            sendAndPrint(context, context.client(), ApiRequest.of("POST", path));
             return 0;
         }
     }
@@ -312,10 +316,11 @@ public final class ChangeCommands {
             ApiClient client = context.client();
             String path = path(environment, "/" + ApiRequest.encode(id));
             if (!how.given()) {
-                told(context, client.call(ApiRequest.of("POST", path + "/release")));
+                sendAndPrint(context, client, ApiRequest.of("POST", path + "/release"));
                 return 0;
             }
-            JsonNode started = client.call(ApiRequest.json("POST", path + "/rollout", how.body(context, "")));
+            var started = client.call(
+                    ApiRequest.json("POST", path + "/rollout", how.body(context, "", List.of())), RolloutInfo.class);
             return how.started(context, client, environment, started);
         }
     }
@@ -346,7 +351,7 @@ public final class ChangeCommands {
         public Integer call() {
             String when = at == null ? "" : "?at=" + ApiRequest.encode(at);
             String path = path(environment, "/" + ApiRequest.encode(id) + "/schedule" + when);
-            told(context, context.client().call(ApiRequest.of("POST", path)));
+            sendAndPrint(context, context.client(), ApiRequest.of("POST", path));
             return 0;
         }
     }

@@ -1,16 +1,15 @@
 package dev.attune.cli.command.rollout;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.files.GrayRuleList;
+import dev.attune.api.files.GrayRuleRequest;
+import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.FileAddress;
-import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
-import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
@@ -99,26 +98,19 @@ public final class GrayCommands {
 
         @Override
         public Integer call() throws IOException {
-            ObjectNode body = CliJson.object();
-            if (source != null)
-                body.put(
-                        "text",
-                        InputReader.text(
-                                InputReader.read(source, context.terminal(), context.workingDirectory()), source));
-            ArrayNode each = body.putArray("applications");
-            applications.forEach(each::add);
-            ArrayNode ips = body.putArray("addresses");
-            addresses.forEach(ips::add);
-            ObjectNode pairs = body.putObject("labels");
-            labels.forEach(pairs::put);
-            if (percent != null) body.put("percent", percent);
-            if (position != null) body.put("position", position);
-            JsonNode done = context.client().call(ApiRequest.json("PUT", path(argument.file(), rule, ""), body));
+            String text = source == null
+                    ? null
+                    : InputReader.text(
+                            InputReader.read(source, context.terminal(), context.workingDirectory()), source);
+            var body = new GrayRuleRequest(text, applications, addresses, labels, percent, position);
+            var done = context.client()
+                    .call(ApiRequest.json("PUT", path(argument.file(), rule, ""), body), PublishResponse.class);
             context.answer(
-                    done,
+                    done.json(),
                     () -> source == null
                             ? "rule " + rule + " applies to other instances now"
-                            : "rule " + rule + " gives its instances release " + FileApi.release(done));
+                            : "rule " + rule + " gives its instances release "
+                                    + done.body().info().release());
             return 0;
         }
     }
@@ -138,17 +130,17 @@ public final class GrayCommands {
 
         @Override
         public Integer call() {
-            JsonNode rules = context.client().get(FileAddress.path(argument.file(), "/gray"));
-            context.answer(rules, () -> {
+            var response = context.client().get(FileAddress.path(argument.file(), "/gray"), GrayRuleList.class);
+            context.answer(response, rules -> {
                 Table table = Table.of("RULE", "RELEASE", "PERCENT", "APPLICATIONS", "ADDRESSES", "LABELS");
-                for (JsonNode rule : rules.path("rules"))
+                for (var rule : rules.rules())
                     table.row(
-                            rule.path("name").asText(),
-                            rule.path("release").asLong(),
-                            rule.path("percent").asText(),
-                            CliJson.words(rule.path("applications")),
-                            CliJson.words(rule.path("addresses")),
-                            CliJson.words(rule.path("labels")));
+                            rule.name(),
+                            rule.release(),
+                            rule.percent(),
+                            String.join(",", rule.applications()),
+                            String.join(",", rule.addresses()),
+                            Table.pairs(rule.labels()));
                 return context.show(table);
             });
             return 0;

@@ -1,8 +1,7 @@
 package dev.attune.cli.command.rollout;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,39 +70,41 @@ public final class ReleaseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         ApiClient client = context.client();
-        JsonNode started = client.call(ApiRequest.json("POST", RolloutCommands.path(environment, ""), body()));
+        var started =
+                client.call(ApiRequest.json("POST", RolloutCommands.path(environment, ""), body()), RolloutInfo.class);
         return how.started(context, client, environment, started);
     }
 
-    private ObjectNode body() throws IOException {
-        ObjectNode body = how.body(context, message);
-        ArrayNode files = body.putArray("files");
+    private StartRolloutRequest body() throws IOException {
+        List<StartRolloutRequest.Edit> files = new ArrayList<>();
         for (Map.Entry<String, String> put : puts.entrySet()) {
             byte[] text = InputReader.read(put.getValue(), context.terminal(), context.workingDirectory());
-            file(files, put.getKey()).put("text", InputReader.text(text, put.getValue()));
+            files.add(toEdit(put.getKey(), InputReader.text(text, put.getValue()), null, null, null));
         }
-        Map<String, ObjectNode> changed = new LinkedHashMap<>();
+        Map<String, Map<String, String>> changed = new LinkedHashMap<>();
         sets.forEach((where, value) -> {
             int colon = where.indexOf(':');
             if (colon < 1)
                 throw new IllegalArgumentException("--set: " + where + " (expected: as in app/file.yaml:key=value)");
-            changed.computeIfAbsent(
-                            where.substring(0, colon), each -> file(files, each).putObject("set"))
+            changed.computeIfAbsent(where.substring(0, colon), each -> new LinkedHashMap<>())
                     .put(where.substring(colon + 1), value);
         });
-        for (Map.Entry<String, Long> back : rollbacks.entrySet())
-            file(files, back.getKey()).put("release", back.getValue());
-        for (String each : deletes) file(files, each).put("delete", true);
+        changed.forEach((address, keys) -> files.add(toEdit(address, null, keys, null, null)));
+        rollbacks.forEach((address, release) -> files.add(toEdit(address, null, null, release, null)));
+        for (String address : deletes) files.add(toEdit(address, null, null, null, true));
         if (files.isEmpty())
             throw new IllegalArgumentException("nothing to release (expected: --put, --set, --rollback or --delete)");
-        return body;
+        return how.body(context, message, files);
     }
 
-    private ObjectNode file(ArrayNode files, String address) {
+    private StartRolloutRequest.Edit toEdit(
+            String address,
+            @Nullable String text,
+            @Nullable Map<String, String> keys,
+            @Nullable Long release,
+            @Nullable Boolean delete) {
         Coordinate file = FileAddress.parse(environment + "/" + address, null);
-        return files.addObject()
-                .put("application", file.application())
-                .put("cluster", file.cluster())
-                .put("file", file.file());
+        return new StartRolloutRequest.Edit(
+                file.application(), file.cluster(), file.file(), text, keys, release, delete, null);
     }
 }

@@ -1,12 +1,17 @@
 package dev.attune.cli.command.rollout;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.rollouts.RolloutInstanceList;
+import dev.attune.api.rollouts.RolloutList;
+import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -68,18 +73,18 @@ public final class RolloutCommands {
 
         @Override
         public Integer call() {
-            JsonNode all = context.client().get(path(environment, ""));
-            context.answer(all, () -> {
+            var response = context.client().get(path(environment, ""), RolloutList.class);
+            context.answer(response, all -> {
                 Table table = Table.of("ROLLOUT", "STRATEGY", "PHASE", "TARGETS", "AUTHOR", "CREATED", "REASON");
-                for (JsonNode each : all.path("rollouts"))
+                for (var each : all.rollouts())
                     table.row(
-                            each.path("number").asLong(),
-                            each.path("strategy").asText(),
-                            each.path("phase").asText() + (each.path("paused").asBoolean() ? " (paused)" : ""),
-                            each.path("targets").asInt(),
-                            each.path("author").asText(),
-                            TimeFormatter.show(each.path("created").asText()),
-                            each.path("reason").asText());
+                            each.number(),
+                            each.plan().strategy(),
+                            each.progress().phase() + (each.progress().paused() ? " (paused)" : ""),
+                            each.targets(),
+                            each.author(),
+                            TimeFormatter.show(each.created()),
+                            each.progress().reason());
                 return context.show(table);
             });
             return 0;
@@ -105,46 +110,40 @@ public final class RolloutCommands {
 
         @Override
         public Integer call() {
-            JsonNode rollout = context.client().get(which.path(""));
+            var rollout = context.client().get(which.path(""), RolloutResponse.class);
             String query = state == null ? "" : "?state=" + ApiRequest.encode(state);
-            JsonNode instances = context.client().get(which.path("/instances" + query));
-            ObjectNode both = (ObjectNode) rollout;
-            both.set("instances", instances.path("instances"));
-            both.set("notAsked", instances.path("notAsked"));
-            context.answer(rollout, () -> text(rollout));
+            var instances = context.client().get(which.path("/instances" + query), RolloutInstanceList.class);
+            ObjectNode both = rollout.json().deepCopy();
+            for (String field : List.of("instances", "notAsked"))
+                both.set(field, instances.json().path(field));
+            context.answer(both, () -> text(rollout.body(), instances.body()));
             return 0;
         }
 
-        private String text(JsonNode rollout) {
+        private String text(RolloutResponse rollout, RolloutInstanceList instances) {
             StringBuilder text = new StringBuilder(RolloutView.line(rollout)).append('\n');
-            for (JsonNode each : rollout.path("files"))
+            for (var each : rollout.info().plan().files())
                 text.append("  ")
-                        .append(each.path("application").asText())
+                        .append(each.application())
                         .append('/')
-                        .append(each.path("cluster").asText())
+                        .append(each.cluster())
                         .append('/')
-                        .append(each.path("file").asText())
+                        .append(each.file())
                         .append("  release ")
-                        .append(each.path("before").asLong())
+                        .append(each.before())
                         .append(" -> ")
-                        .append(each.path("after").asLong())
+                        .append(each.after())
                         .append('\n');
             for (String each : RolloutView.judged(rollout)) text.append(each).append('\n');
             Table table = Table.of("INSTANCE", "STATE", "TIME", "REASON");
-            for (JsonNode each : rollout.path("instances"))
+            for (var each : instances.instances())
                 table.row(
-                        each.path("application").asText() + "/"
-                                + each.path("id").asText(),
-                        each.path("state").asText(),
-                        TimeFormatter.show(each.path("time").asText()),
-                        each.path("reason").asText() + each.path("notInEffect").asText());
-            for (JsonNode each : rollout.path("notAsked"))
-                table.row(
-                        each.path("application").asText() + "/"
-                                + each.path("id").asText(),
-                        "not asked",
-                        "",
-                        "");
+                        each.application() + "/" + each.id(),
+                        each.state(),
+                        TimeFormatter.show(each.time()),
+                        each.reason() + each.notInEffect());
+            for (var each : orEmpty(instances.notAsked()))
+                table.row(each.application() + "/" + each.id(), "not asked", "", "");
             return text.append(context.show(table)).toString();
         }
     }
@@ -193,8 +192,9 @@ public final class RolloutCommands {
         @Override
         public Integer call() {
             String query = message.isEmpty() ? "" : "?message=" + ApiRequest.encode(message);
-            JsonNode done = context.client().call(ApiRequest.of("POST", which.path("/" + word + query)));
-            context.answer(done, () -> RolloutView.line(done));
+            var response =
+                    context.client().call(ApiRequest.of("POST", which.path("/" + word + query)), RolloutResponse.class);
+            context.answer(response, RolloutView::line);
             return 0;
         }
     }

@@ -1,11 +1,15 @@
 package dev.attune.cli.command.rollout;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.emptyToNull;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -117,27 +121,20 @@ final class RolloutOptions {
                 || webhook != null;
     }
 
-    /** The body that starts a rollout, without files. */
-    ObjectNode body(CommandContext context, String message) throws IOException {
-        ObjectNode body = CliJson.object().put("taken", ifBusy.name());
-        if (strategy != null) body.put("strategy", strategy.name());
-        if (!message.isEmpty()) body.put("message", message);
-        if (quorum != null) body.put("quorumPercent", quorum);
-        if (webhook != null) body.put("webhook", webhook);
-        body.putObject("seconds")
-                .put("prepare", deadline)
-                .put("stage", deadline)
-                .put("apply", deadline)
-                .put("undo", deadline)
-                .put("lost", lostAfter);
-        if (!stages.isEmpty()) {
-            ArrayNode all = body.putArray("stages");
-            for (String each : stages) stage(all.addObject(), each);
-        }
-        if (inconclusive != null) body.putObject("tolerance").put("inconclusive", inconclusive.name());
-        String judgedBy = guardText(context);
-        if (!judgedBy.isEmpty()) body.put("guards", judgedBy);
-        return body;
+    /** Returns the body that starts a rollout. The rollout of a change has no files of its own. */
+    StartRolloutRequest body(CommandContext context, String message, List<StartRolloutRequest.Edit> files)
+            throws IOException {
+        return new StartRolloutRequest(
+                emptyToNull(message),
+                emptyToNull(files),
+                strategy == null ? null : strategy.name(),
+                quorum,
+                new StartRolloutRequest.Deadlines(deadline, deadline, deadline, deadline, lostAfter, null),
+                emptyToNull(stages.stream().map(RolloutOptions::parseStage).toList()),
+                inconclusive == null ? null : new StartRolloutRequest.Tolerance(null, null, inconclusive.name()),
+                webhook,
+                ifBusy.name(),
+                emptyToNull(guardText(context)));
     }
 
     private String guardText(CommandContext context) throws IOException {
@@ -154,29 +151,30 @@ final class RolloutOptions {
     }
 
     /** Tells what was started, or follows it; returns what the command ends with. */
-    int started(CommandContext context, ApiClient client, String environment, JsonNode started)
+    int started(CommandContext context, ApiClient client, String environment, ApiResponse<RolloutInfo> started)
             throws InterruptedException {
-        String number = started.path("number").asText();
+        long number = started.body().number();
         if (wait) {
             if (!context.json()) context.terminal().say("rollout " + number + " of " + environment + " started");
             return new RolloutView(context, RolloutCommands.path(environment, "/" + number), false).follow(client);
         }
         context.answer(
-                started,
+                started.json(),
                 () -> "rollout " + number + " started; to follow it: attune rollout watch " + environment + " "
                         + number);
         return 0;
     }
 
     /** Reads {@code 1}, {@code 10%} or {@code 10%:60}. */
-    static void stage(ObjectNode stage, String text) {
+    static StartRolloutRequest.Stage parseStage(String text) {
         String[] parts = text.split(":", -1);
         try {
             if (parts.length > 2) throw new NumberFormatException(text);
-            if (parts[0].endsWith("%"))
-                stage.put("percent", Double.parseDouble(parts[0].substring(0, parts[0].length() - 1)));
-            else stage.put("count", Integer.parseInt(parts[0]));
-            if (parts.length == 2) stage.put("seconds", Double.parseDouble(parts[1]));
+            Double seconds = parts.length == 2 ? Double.valueOf(parts[1]) : null;
+            if (!parts[0].endsWith("%"))
+                return new StartRolloutRequest.Stage(Integer.valueOf(parts[0]), null, seconds, null);
+            return new StartRolloutRequest.Stage(
+                    null, Double.valueOf(parts[0].substring(0, parts[0].length() - 1)), seconds, null);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("--stage: " + text + " (expected: as in 1, 10% or 10%:60)", e);
         }

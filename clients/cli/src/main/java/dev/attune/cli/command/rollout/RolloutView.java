@@ -1,8 +1,14 @@
 package dev.attune.cli.command.rollout;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.RolloutResponse;
+import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Terminal;
@@ -42,12 +48,15 @@ final class RolloutView {
         String query = "";
         while (true) {
             try {
-                JsonNode rollout = client.get(path + query);
+                var response = client.get(path + query, RolloutResponse.class);
+                RolloutInfo.Progress progress = response.body().info().progress();
                 // Answered as soon as it goes on, and after a second for what its instances did meanwhile.
-                query = "?wait=1&after=" + rollout.path("step").asLong();
+                query = "?wait=1&after=" + progress.step();
                 silentSince = System.nanoTime();
-                show(rollout);
-                if (rollout.path("ended").asBoolean()) return end(rollout);
+                show(response);
+                if (!progress.ended()) continue;
+                if (context.json() && !lines) context.terminal().print(CliJson.pretty(response.json()));
+                return exitCode(progress.phase());
             } catch (AttuneException e) {
                 // A cluster that changes its leader is away for a moment; the rollout goes on without us.
                 boolean away = e.code().retry() == ErrorCode.Retry.SAFE;
@@ -55,11 +64,6 @@ final class RolloutView {
                 Thread.sleep(RETRY_MILLIS);
             }
         }
-    }
-
-    private int end(JsonNode rollout) {
-        if (context.json() && !lines) context.terminal().print(CliJson.pretty(rollout));
-        return exitCode(rollout.path("phase").asText());
     }
 
     /** What a rollout's end means to a script: a number of {@code ExitCode}, as the help lists them. */
@@ -72,13 +76,14 @@ final class RolloutView {
         };
     }
 
-    private void show(JsonNode rollout) {
+    private void show(ApiResponse<RolloutResponse> response) {
+        RolloutResponse rollout = response.body();
         String now = line(rollout);
         if (now.equals(last)) return;
         last = now;
         Terminal terminal = context.terminal();
         if (context.json()) {
-            if (lines) terminal.print(CliJson.line(rollout));
+            if (lines) terminal.print(CliJson.line(response.json()));
         } else if (terminal.interactive()) {
             draw(terminal, rollout);
         } else {
@@ -87,81 +92,72 @@ final class RolloutView {
     }
 
     /** One line about where it stands. */
-    static String line(JsonNode rollout) {
-        StringBuilder text =
-                new StringBuilder("rollout ").append(rollout.path("number").asLong());
-        text.append(' ').append(rollout.path("phase").asText());
-        if (rollout.path("stage").asInt() > 0)
-            text.append(" stage ").append(rollout.path("stage").asInt());
-        if (rollout.path("paused").asBoolean()) text.append(" (paused)");
-        for (Map.Entry<String, JsonNode> each : rollout.path("states").properties())
-            text.append(' ')
-                    .append(each.getKey())
-                    .append('=')
-                    .append(each.getValue().asInt());
-        String reason = rollout.path("reason").asText();
+    static String line(RolloutResponse rollout) {
+        RolloutInfo.Progress progress = rollout.info().progress();
+        StringBuilder text = new StringBuilder("rollout ").append(rollout.info().number());
+        text.append(' ').append(progress.phase());
+        if (progress.stage() > 0) text.append(" stage ").append(progress.stage());
+        if (progress.paused()) text.append(" (paused)");
+        for (Map.Entry<String, Integer> each : states(rollout).entrySet())
+            text.append(' ').append(each.getKey()).append('=').append(each.getValue());
+        String reason = progress.reason();
         if (!reason.isEmpty()) text.append(": ").append(reason);
         notInEffect(rollout).ifPresent(each -> text.append("; ").append(each));
         return text.toString();
     }
 
     /** Returns a note if instances applied the release but still use an old value. */
-    private static Optional<String> notInEffect(JsonNode rollout) {
-        JsonNode inactive = rollout.path("notInEffect");
-        if (inactive.isMissingNode()) return Optional.empty();
-        return Optional.of("not in effect on " + inactive.path("instances").asInt() + " of "
-                + rollout.path("targets").asInt() + " instances ("
-                + inactive.path("example").asText() + ")");
+    private static Optional<String> notInEffect(RolloutResponse rollout) {
+        RolloutResponse.NotInEffect inactive = rollout.notInEffect();
+        if (inactive == null) return Optional.empty();
+        return Optional.of("not in effect on " + inactive.instances() + " of "
+                + rollout.info().targets() + " instances ("
+                + inactive.example() + ")");
     }
 
     /** What its judge saw, a line for each stage and each guard. */
-    static List<String> judged(JsonNode rollout) {
+    static List<String> judged(RolloutResponse rollout) {
         List<String> lines = new ArrayList<>();
-        for (JsonNode stage : rollout.path("judged")) {
-            lines.add("  stage " + stage.path("stage").asInt() + " judged "
-                    + stage.path("judgement").asText() + ": "
-                    + stage.path("reason").asText());
-            for (JsonNode application : stage.path("applications"))
-                for (JsonNode tile : application.path("guards")) lines.add(tile(tile));
+        for (var stage : orEmpty(rollout.judged())) {
+            lines.add("  stage " + stage.stage() + " judged " + stage.judgement() + ": " + stage.reason());
+            for (var application : stage.applications()) for (var tile : application.guards()) lines.add(tile(tile));
         }
         return lines;
     }
 
-    private static String tile(JsonNode tile) {
-        StringBuilder line = new StringBuilder(String.format(
-                Locale.ROOT,
-                "    %-12s %-12s",
-                tile.path("guard").asText(),
-                tile.path("verdict").asText()));
-        if (tile.has("change")) line.append(' ').append(percent(tile.path("change")));
-        if (tile.has("lower") && tile.has("upper"))
+    private static String tile(StageAssessment.Check tile) {
+        StringBuilder line =
+                new StringBuilder(String.format(Locale.ROOT, "    %-12s %-12s", tile.guard(), tile.verdict()));
+        if (tile.change() != null) line.append(' ').append(percent(tile.change()));
+        if (tile.lower() != null && tile.upper() != null)
             line.append(" (")
-                    .append(percent(tile.path("lower")))
+                    .append(percent(tile.lower()))
                     .append(" … ")
-                    .append(percent(tile.path("upper")))
+                    .append(percent(tile.upper()))
                     .append(')');
-        line.append(", margin ").append(percent(tile.path("margin")));
+        line.append(", margin ").append(percent(requireNonNullElse(tile.margin(), 0.0)));
         return line.append(", ")
-                .append(tile.path("points").asInt())
+                .append(tile.points())
                 .append(" points: ")
-                .append(tile.path("reason").asText())
+                .append(tile.reason())
                 .toString();
     }
 
-    private static String percent(JsonNode share) {
-        return String.format(Locale.ROOT, "%+.1f %%", 100 * share.asDouble());
+    private static String percent(double share) {
+        return String.format(Locale.ROOT, "%+.1f %%", 100 * share);
     }
 
-    private void draw(Terminal terminal, JsonNode rollout) {
+    private void draw(Terminal terminal, RolloutResponse rollout) {
+        RolloutInfo.Progress progress = rollout.info().progress();
         List<String> shown = new ArrayList<>();
-        shown.add("rollout " + rollout.path("number").asLong() + " of "
-                + rollout.path("environment").asText() + "  "
-                + rollout.path("strategy").asText() + "  "
-                + rollout.path("phase").asText()
-                + (rollout.path("paused").asBoolean() ? " (paused)" : ""));
-        int targets = Math.max(1, rollout.path("targets").asInt());
-        for (Map.Entry<String, JsonNode> each : rollout.path("states").properties()) {
-            int count = each.getValue().asInt();
+        shown.add("rollout " + rollout.info().number() + " of "
+                + rollout.info().environment() + "  "
+                + rollout.info().plan().strategy() + "  "
+                + progress.phase()
+                + (progress.paused() ? " (paused)" : ""));
+        int targets = Math.max(1, rollout.info().targets());
+        for (Map.Entry<String, Integer> each : states(rollout).entrySet()) {
+            int count = each.getValue();
             int full = (int) Math.round((double) BAR * count / targets);
             shown.add(String.format(
                     Locale.ROOT,
@@ -172,7 +168,7 @@ final class RolloutView {
                     count,
                     targets));
         }
-        String reason = rollout.path("reason").asText();
+        String reason = progress.reason();
         if (!reason.isEmpty()) shown.add("  " + reason);
         notInEffect(rollout).ifPresent(each -> shown.add("  " + each));
         shown.addAll(judged(rollout));
@@ -185,5 +181,9 @@ final class RolloutView {
         drawn = Math.max(drawn, shown.size());
         terminal.err().print(out);
         terminal.err().flush();
+    }
+
+    private static Map<String, Integer> states(RolloutResponse rollout) {
+        return requireNonNullElse(rollout.states(), Map.of());
     }
 }

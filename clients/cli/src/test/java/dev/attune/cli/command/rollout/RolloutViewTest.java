@@ -3,7 +3,8 @@ package dev.attune.cli.command.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.ExitCode;
 import dev.attune.cli.output.CliJson;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,8 @@ final class RolloutViewTest {
     void line_saysWhereItStandsAndWhy() {
         String rollout = "{\"number\":7,\"phase\":\"STAGE\",\"stage\":2,\"paused\":true,"
                 + "\"states\":{\"OFFERED\":3,\"APPLIED\":1},\"reason\":\"paused by ada\"}";
-        assertThat(RolloutView.line(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8))))
+        assertThat(RolloutView.line(
+                        CliJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class)))
                 .isEqualTo("rollout 7 STAGE stage 2 (paused) OFFERED=3 APPLIED=1: paused by ada");
     }
 
@@ -34,9 +36,7 @@ final class RolloutViewTest {
             assertThatThrownBy(() -> stage(each)).hasMessageContaining("as in 1, 10% or 10%:60");
     }
 
-    private static ObjectNode stage(String text) {
-        ObjectNode stage = CliJson.object();
-        RolloutOptions.stage(stage, text);
-        return stage;
+    private static JsonNode stage(String text) {
+        return CliJson.tree(RolloutOptions.parseStage(text));
     }
 }

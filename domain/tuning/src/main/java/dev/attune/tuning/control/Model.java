@@ -92,8 +92,8 @@ public record Model(double gain, double error, double noise, int delayTicks) {
         double[] y = points.stream().mapToDouble(each -> each[1]).toArray();
         double spearman = LeastSquares.spearman(x, y);
         if (Math.abs(spearman) < SPEARMAN_MIN)
-            throw new IllegalArgumentException(
-                    "the metric is not controllable by this key: rank correlation " + spearman + " (expected: >= 0.8)");
+            throw new IllegalArgumentException("the metric is not controllable by this key: rank correlation "
+                    + Math.round(Math.abs(spearman) * 100) / 100.0 + " (expected: >= 0.8)");
         LeastSquares line = LeastSquares.fit(x, y);
         Model model = new Model(line.slope(), 1 + 3 * noise, noise, delayTicks);
         return new Profile(model, line.r2(), spearman);

@@ -28,12 +28,23 @@ public record Decision(
         Memory after) {
     private static final int FORMAT = 1;
 
-    /** The record: what the decision rested on first, then what it was. */
+    /** Returns the whole record, from which the decision replays. */
     public Bytes toBytes() {
+        return encodeBody().concat(encodeGoalStates());
+    }
+
+    /** Returns the end of the record: the goal's state before and after the decision. Empty for other policies. */
+    public Bytes encodeGoalStates() {
+        if (before.goal().isEmpty() && after.goal().isEmpty()) return Bytes.EMPTY;
+        return new Encoder(512).bytes(before.goal()).bytes(after.goal()).toBytes();
+    }
+
+    /** Returns the start of the record, which every version reads: the inputs, then the result. */
+    public Bytes encodeBody() {
         Encoder out = new Encoder(512);
         out.byteValue(FORMAT).text(decider.policy()).text(decider.version()).text(decider.key());
         tick.write(out);
-        before.write(out);
+        before.writeWithoutGoal(out);
         proposal.to().write(out);
         out.bool(proposal.change()).bool(proposal.urgent()).text(proposal.reason());
         out.varint(proposal.evidence().size());
@@ -43,7 +54,7 @@ public record Decision(
         out.text(guards.clamped()).varint(guards.passed().size());
         for (String guard : guards.passed()) out.text(guard);
         out.varint(outcome.ordinal());
-        after.write(out);
+        after.writeWithoutGoal(out);
         return out.toBytes();
     }
 

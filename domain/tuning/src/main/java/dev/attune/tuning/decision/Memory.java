@@ -6,10 +6,7 @@ import dev.attune.model.wire.Encoder;
 import dev.attune.tuning.control.ModelCheck;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
-import dev.attune.tuning.guard.BlockedRange;
 import dev.attune.tuning.guard.GuardState;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 
 /**
@@ -31,9 +28,6 @@ public record Memory(
         long missingSinceMillis,
         String tripped,
         Bytes goal) {
-    /** Marks the blocked range that carries the goal's state. */
-    private static final String GOAL = "goal-state ";
-
     /**
      * A change that was made and whose effect was not judged yet.
      *
@@ -98,16 +92,14 @@ public record Memory(
         return new Memory(guards, threshold, check, move, missingSinceMillis, tripped.isEmpty() ? why : tripped, goal);
     }
 
-    /**
-     * Appends the canonical form. The format has no field for the goal's state, so the state is written as an expired blocked range,
-     * which a node of version 26f2b12 reads and ignores.
-     */
+    /** Appends the stored form. The goal's state comes last, where version 26f2b12 does not read. Nothing may follow it. */
     public void write(Encoder out) {
-        List<BlockedRange> blocked = new ArrayList<>(guards.quarantines());
-        if (!goal.isEmpty())
-            blocked.add(new BlockedRange(
-                    new Setting(GOAL + Base64.getEncoder().encodeToString(goal.toArray()), 0), 0, 0, 0));
-        guards.withQuarantines(blocked).write(out);
+        writeWithoutGoal(out);
+        if (!goal.isEmpty()) out.bytes(goal);
+    }
+
+    void writeWithoutGoal(Encoder out) {
+        guards.write(out);
         threshold.write(out);
         check.write(out);
         out.fixed64(move.atMillis());
@@ -119,6 +111,11 @@ public record Memory(
 
     /** Reads what {@link #write} wrote. */
     public static Memory read(Decoder in) {
+        Memory memory = readWithoutGoal(in);
+        return in.remaining() > 0 ? memory.withGoal(in.bytes()) : memory;
+    }
+
+    static Memory readWithoutGoal(Decoder in) {
         GuardState guards = GuardState.read(in);
         ThresholdController.State threshold = ThresholdController.State.read(in);
         ModelCheck check = ModelCheck.read(in);
@@ -127,13 +124,6 @@ public record Memory(
                 Double.longBitsToDouble(in.fixed64()),
                 Double.longBitsToDouble(in.fixed64()),
                 Double.longBitsToDouble(in.fixed64()));
-        List<BlockedRange> blocked = new ArrayList<>();
-        Bytes goal = Bytes.EMPTY;
-        for (BlockedRange each : guards.quarantines()) {
-            String text = each.value().text();
-            if (each.times() > 0 || !text.startsWith(GOAL)) blocked.add(each);
-            else goal = Bytes.wrap(Base64.getDecoder().decode(text.substring(GOAL.length())));
-        }
-        return new Memory(guards.withQuarantines(blocked), threshold, check, move, in.fixed64(), in.text(), goal);
+        return new Memory(guards, threshold, check, move, in.fixed64(), in.text(), Bytes.EMPTY);
     }
 }

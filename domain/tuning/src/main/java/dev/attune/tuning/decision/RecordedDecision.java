@@ -43,7 +43,7 @@ public record RecordedDecision(
         String version = in.text();
         String key = in.text();
         Tick tick = Tick.read(in);
-        Memory before = Memory.read(in);
+        Memory before = Memory.readWithoutGoal(in);
         Proposal proposal = proposal(in);
         String refused = in.text();
         @Nullable RefusalReason refusal = refused.isEmpty() ? null : refusal(refused);
@@ -53,7 +53,11 @@ public record RecordedDecision(
         List<String> passed = new ArrayList<>();
         for (int i = in.count(1); i > 0; i--) passed.add(in.text());
         Outcome outcome = in.enumValue(Outcome.values());
-        Memory after = Memory.read(in);
+        Memory after = Memory.readWithoutGoal(in);
+        if (in.remaining() > 0) {
+            before = before.withGoal(in.bytes());
+            after = after.withGoal(in.bytes());
+        }
         in.expectEnd();
         GuardOutcome guards = new GuardOutcome(refusal, detail, to, clamped, passed, after.guards());
         return new RecordedDecision(policy, version, key, tick, before, proposal, guards, outcome, after);

@@ -1,7 +1,6 @@
 package dev.attune.tuning.decision;
 
 import dev.attune.model.Bytes;
-import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.MalformedException;
 import dev.attune.tuning.control.GoalStep;
 import dev.attune.tuning.control.ThresholdController;
@@ -18,18 +17,14 @@ public final class Replay {
      * @throws IllegalArgumentException when the record is of another policy, version or key
      */
     public static Decision of(Decider decider, Bytes record) {
-        Decoder in = new Decoder(record);
-        int format = in.byteValue();
-        if (format != Decision.format())
-            throw new MalformedException("record: format " + format + " (expected: " + Decision.format() + ")");
-        String policy = in.text();
-        String version = in.text();
-        String key = in.text();
+        RecordedDecision recorded = RecordedDecision.read(record);
+        String policy = recorded.policy();
+        String version = recorded.version();
+        String key = recorded.key();
         if (!policy.equals(decider.policy()) || !version.equals(decider.version()) || !key.equals(decider.key()))
             throw new IllegalArgumentException("record: of " + policy + " " + version + " for " + key + " (expected: "
                     + decider.policy() + " " + decider.version() + " for " + decider.key() + ")");
-        Tick tick = Tick.read(in);
-        return decider.decide(tick, Memory.read(in));
+        return decider.decide(recorded.tick(), recorded.before());
     }
 
     /** Whether the record is what the policy decides from its inputs. */

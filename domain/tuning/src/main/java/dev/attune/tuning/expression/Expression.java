@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  * unless the rest of it decides alone ({@code missing || true} holds). Safe to share between threads.
  */
 public final class Expression {
+    private static final Pattern LOG_LEVEL = Pattern.compile("\\blogs\\s*\\(\\s*([\"'])(.*?)\\1");
+
     private final String text;
     private final List<Selector> selectors;
     private final long longestWindowMillis;
@@ -35,6 +37,15 @@ public final class Expression {
         return Pattern.compile(function + "\\p{javaWhitespace}*\\(")
                 .matcher(text)
                 .find();
+    }
+
+    /** Returns a sentence for each call of {@code logs} whose argument is not a log level. */
+    public List<String> findUnknownLogLevels() {
+        return LOG_LEVEL
+                .matcher(text)
+                .results()
+                .flatMap(call -> Function.checkLogLevel(call.group(2)).stream())
+                .toList();
     }
 
     /** As it was written. */

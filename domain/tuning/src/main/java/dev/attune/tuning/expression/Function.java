@@ -6,6 +6,8 @@ import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The functions of expressions. Letters stand for the kinds of arguments: {@code S} a selector, {@code W} a duration,
@@ -103,6 +105,19 @@ enum Function {
         return this == ABSENT || this == ALERT;
     }
 
+    /** Returns a call with an example of each argument. */
+    String example() {
+        return arguments
+                .chars()
+                .mapToObj(kind -> switch (kind) {
+                    case 'S' -> "metric";
+                    case 'W' -> "1m";
+                    case 'N' -> "0.95";
+                    default -> "\"text\"";
+                })
+                .collect(Collectors.joining(", ", celName + "(", ")"));
+    }
+
     /** The call as a person would write it. */
     String question(List<Object> given) {
         StringBuilder text = new StringBuilder(celName).append('(');
@@ -127,15 +142,17 @@ enum Function {
     }
 
     private static Reading countLogLines(SignalQuery query, String level, long windowMillis) {
-        String upper = level.toUpperCase(Locale.ROOT);
-        if (LOG_LEVELS.contains(upper))
-            return query.increase(labelled("log_lines_total", "level", upper), windowMillis);
-        return new Reading(
-                Double.NaN,
-                0,
-                0,
-                "logs: " + level + " is not a log level (expected: one of " + String.join(", ", LOG_LEVELS)
-                        + "); to count one message, use log_template");
+        return checkLogLevel(level)
+                .map(problem -> new Reading(Double.NaN, 0, 0, problem))
+                .orElseGet(() -> query.increase(
+                        labelled("log_lines_total", "level", level.toUpperCase(Locale.ROOT)), windowMillis));
+    }
+
+    /** Returns the problem of a text that is not a log level. */
+    static Optional<String> checkLogLevel(String level) {
+        if (LOG_LEVELS.contains(level.toUpperCase(Locale.ROOT))) return Optional.empty();
+        return Optional.of("logs: " + level + " is not a log level (expected: one of " + String.join(", ", LOG_LEVELS)
+                + "); to count one message, use log_template");
     }
 
     private static Selector labelled(String metric, String label, String text) {

@@ -91,7 +91,9 @@ public final class Language {
 
     /** The checker's words about the original text. */
     private static String problem(String message, Rewriting rewriting) {
-        String problem = message.replace(" (in container '')", "");
+        String problem = message.replace(" (in container '')", "").replaceFirst(" \\(candidates: .*", "");
+        for (Function function : Function.values())
+            if (problem.contains("overload for '" + function.celName + "'")) problem += "; write " + function.example();
         for (int i = rewriting.selectors().size() - 1; i >= 0; i--)
             problem = problem.replace(
                     Rewriting.VARIABLE + i, rewriting.selectors().get(i).toString());

@@ -84,10 +84,6 @@ public record GuardState(
                 rollbacks);
     }
 
-    public GuardState withQuarantines(List<BlockedRange> blocked) {
-        return new GuardState(changedMillis, budget, wishes, blocked, rollbacks);
-    }
-
     /** Whether two rollbacks happened within an hour: the policy is not to be trusted. */
     public boolean tripped(long nowMillis) {
         return rollbacks.stream().filter(at -> at > nowMillis - HOUR_MILLIS).count() >= 2;

@@ -3,8 +3,10 @@ package dev.attune.tuning.policy;
 import dev.attune.tuning.expression.Evaluation;
 import dev.attune.tuning.expression.Expression;
 import dev.attune.tuning.expression.Facts;
+import dev.attune.tuning.signal.Disturbances;
 import dev.attune.tuning.signal.Reading;
 import dev.attune.tuning.signal.Selector;
+import dev.attune.tuning.signal.SentMetrics;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.statistic.SequentialCounts;
 import dev.attune.tuning.statistic.SequentialCounts.Count;
@@ -15,6 +17,7 @@ import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Judges the guards of a change that all instances got at once, against their own last hour. Points are six steps each,
@@ -35,14 +38,23 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
     public List<GuardVerdict> judge(List<GuardSpec> guards) {
         long critical = guards.stream().filter(each -> each.guard().critical()).count();
         List<GuardVerdict> verdicts = new ArrayList<>();
-        for (GuardSpec each : guards) {
-            if (each instanceof GuardSpec.Level level) {
+        SentMetrics sent = query.sentMetrics();
+        StageReadings.Change change = new StageReadings.Change(changedAtMillis, changedAtMillis);
+        for (GuardSpec guard : guards) {
+            GuardSpec each = HttpMetrics.resolve(guard, sent);
+            Optional<GuardVerdict> unsent = GuardMetrics.judgeUnsent(each, sent);
+            if (unsent.isPresent()) {
+                verdicts.add(unsent.get());
+            } else if (each instanceof GuardSpec.Http http) {
+                verdicts.add(new HttpGuardJudge(
+                                query, List.copyOf(query.instanceIds()), List.of(), change, Disturbances.NONE)
+                        .judge(http, HttpMetrics.find(sent).orElseThrow()));
+            } else if (each instanceof GuardSpec.Level level) {
                 verdicts.add(BeforeAfter.judge(
                         level.guard(), points(level.expression(), true), points(level.expression(), false)));
             } else if (each instanceof GuardSpec.Events events) {
                 verdicts.add(events(events, ALPHA / Math.max(1, critical)));
             } else if (each instanceof GuardSpec.External external) {
-                StageReadings.Change change = new StageReadings.Change(changedAtMillis, changedAtMillis);
                 verdicts.add(new ExternalGuardJudge(query, List.copyOf(query.instanceIds()), List.of(), change)
                         .judge(external));
             } else {

@@ -4,6 +4,9 @@ import dev.attune.tuning.expression.Expression;
 import dev.attune.tuning.signal.PromQlTemplate;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.verdict.Guard;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A guard as a policy names it: what is measured for it. */
@@ -22,8 +25,34 @@ public sealed interface GuardSpec {
      *
      * @param events how many there were
      * @param exposure of how many; null to count them over time
+     * @param absentIsZero whether the event counter may not exist before the first event
      */
-    record Events(Guard guard, Selector events, @Nullable Selector exposure) implements GuardSpec {}
+    record Events(Guard guard, Selector events, @Nullable Selector exposure, boolean absentIsZero)
+            implements GuardSpec {}
+
+    /** A check of the standard HTTP server metrics, whichever of their names the application uses. */
+    record Http(Guard guard, Aspect aspect) implements GuardSpec {
+        /** The checks, with their default margins. */
+        public enum Aspect {
+            ERRORS(0.5),
+            LATENCY(0.2),
+            THROUGHPUT(0.5);
+
+            final double margin;
+
+            Aspect(double margin) {
+                this.margin = margin;
+            }
+        }
+
+        /** Returns the guards that the word {@code default} stands for. */
+        static List<Http> defaults() {
+            return Stream.of(Aspect.values())
+                    .map(each -> new Http(
+                            Guard.critical(each.name().toLowerCase(Locale.ROOT), Guard.Worse.UP, each.margin), each))
+                    .toList();
+        }
+    }
 
     /** Error lines of a kind that was not seen before. */
     record NewErrors(Guard guard) implements GuardSpec {}

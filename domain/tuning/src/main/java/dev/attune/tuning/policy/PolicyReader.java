@@ -23,6 +23,7 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
  * Reads policies. Strict: unknown fields, repeated fields, aliases and anything out of bounds are mistakes with a place.
@@ -76,7 +77,7 @@ public final class PolicyReader {
                 if (policy(fields) instanceof TuningPolicy tuning) guards.addAll(tuning.guards());
                 continue;
             }
-            for (Node each : fields.list("guards")) guards.add(guard(new Fields(each)));
+            for (Node each : fields.list("guards")) guards.addAll(readGuardEntry(each));
             fields.end();
         }
         if (guards.isEmpty()) throw new PolicyException(1, 1, "guards: none (expected: at least one)");
@@ -147,7 +148,7 @@ public final class PolicyReader {
         Method method = method(spec);
         @Nullable Expression binding = optional(spec, "binding", Result.CONDITION);
         List<GuardSpec> guards = new ArrayList<>();
-        for (Node each : spec.list("guards")) guards.add(guard(new Fields(each)));
+        for (Node each : spec.list("guards")) guards.addAll(readGuardEntry(each));
         TuningPolicy.Rhythm rhythm = RhythmReader.read(spec, method, steps);
         List<FreezeWindow> freezes = new ArrayList<>();
         for (Node each : spec.list("freeze")) {
@@ -266,6 +267,29 @@ public final class PolicyReader {
         return new ThresholdController.Step(at, factor, set);
     }
 
+    private List<? extends GuardSpec> readGuardEntry(Node entry) {
+        if (entry instanceof ScalarNode word && word.getValue().equals("default")) return GuardSpec.Http.defaults();
+        return List.of(guard(new Fields(entry)));
+    }
+
+    private static GuardSpec readHttpGuard(Fields fields, Guard given) {
+        GuardSpec.Http.Aspect aspect =
+                fields.word("http", GuardSpec.Http.Aspect.values(), GuardSpec.Http.Aspect.ERRORS);
+        boolean limited = aspect != GuardSpec.Http.Aspect.ERRORS && fields.has("limit");
+        if (limited || given.scale() != Guard.Scale.RATIO || given.worse() != Guard.Worse.UP)
+            throw Fields.mistake(
+                    fields.node(), "http: with worse, scale or limit (expected: margin, and a limit only for errors)");
+        return new GuardSpec.Http(
+                new Guard(
+                        given.name(),
+                        given.scale(),
+                        given.worse(),
+                        fields.number("margin", aspect.margin),
+                        given.critical(),
+                        given.limit()),
+                aspect);
+    }
+
     private GuardSpec guard(Fields fields) {
         String name = fields.text("name");
         Guard.Worse worse = fields.word("worse", Guard.Worse.values(), Guard.Worse.UP);
@@ -282,17 +306,22 @@ public final class PolicyReader {
                             fields.expression("expr", language, Result.NUMBER), fields.need("expr")));
         } else if (fields.has("promql") || fields.has("alert")) {
             spec = ExternalGuardReader.read(fields, guard);
+        } else if (fields.has("http")) {
+            spec = readHttpGuard(fields, guard);
         } else if (fields.has("counts")) {
             List<Node> counts = fields.list("counts");
             if (counts.isEmpty() || counts.size() > 2)
                 throw Fields.mistake(
                         fields.node(), "counts: " + counts.size() + " (expected: events, and of how many)");
             spec = new GuardSpec.Events(
-                    guard, selector(counts.get(0)), counts.size() == 2 ? selector(counts.get(1)) : null);
+                    guard,
+                    selector(counts.get(0)),
+                    counts.size() == 2 ? selector(counts.get(1)) : null,
+                    fields.flag("absentIsZero"));
         } else if (fields.flag("newErrorTemplate")) {
             spec = new GuardSpec.NewErrors(guard);
         } else {
-            throw Fields.mistake(fields.node(), "expected: one of expr, counts, newErrorTemplate, promql, alert");
+            throw Fields.mistake(fields.node(), "expected: one of expr, counts, newErrorTemplate, promql, alert, http");
         }
         fields.end();
         return spec;

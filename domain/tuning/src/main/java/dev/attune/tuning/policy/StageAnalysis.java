@@ -49,6 +49,14 @@ public record StageAnalysis(
         return Math.max(steps.millis(), Math.min(steps.times(POINT_STEPS_MAX), window));
     }
 
+    /** Returns how far the first value of a guard after a change reaches back to before the change. */
+    public static long lookBackMillis(GuardSpec guard, Steps steps) {
+        if (guard instanceof GuardSpec.PromQl promQl)
+            return longestWindowMillis(promQl.query().text());
+        if (!(guard instanceof GuardSpec.Level level)) return 0;
+        return Math.max(0, level.expression().longestWindowMillis() - pointMillis(guard, steps));
+    }
+
     private static long longestWindowMillis(String expression) {
         long longest = 0;
         Matcher durations = DURATION.matcher(expression);
@@ -67,6 +75,29 @@ public record StageAnalysis(
      * @param earlier the evidence that earlier stages left for counting guards, by name
      */
     public StageVerdict judge(
+            StageJudge judge, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
+        SentMetrics sent = store.metricNames(nowMillis);
+        List<GuardSpec> measured = guards.stream()
+                .filter(each -> GuardMetrics.judgeUnsent(each, sent).isEmpty())
+                .map(each -> HttpMetrics.resolve(each, sent))
+                .toList();
+        StageVerdict verdict = judgeMeasured(judge, measured, stage, earlier);
+        HttpGuardJudge requests = new HttpGuardJudge(
+                query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change, disturbances);
+        for (GuardSpec guard : measured)
+            if (guard instanceof GuardSpec.Http http)
+                verdict = verdict.with(
+                        requests.judge(http, HttpMetrics.find(sent).orElseThrow()),
+                        guard.guard().critical() && stage.changedBeside().isEmpty());
+        for (GuardSpec guard : guards) {
+            Optional<GuardVerdict> unsent = GuardMetrics.judgeUnsent(guard, sent);
+            if (unsent.isPresent())
+                verdict = verdict.with(unsent.get(), guard.guard().critical());
+        }
+        return verdict;
+    }
+
+    private StageVerdict judgeMeasured(
             StageJudge judge, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
         boolean hasBaseline = !fleet.on(ComparisonSide.BASELINE).isEmpty();
         List<GuardEvidence> compared = new ArrayList<>();
@@ -97,7 +128,7 @@ public record StageAnalysis(
         // A deployment also takes instances out of service.
         if (!stalled.isEmpty() && stage.changedBeside().isEmpty())
             verdict = verdict.atLeast(Verdict.FAST_FAIL, stalled + ": the canaries stopped responding");
-        return new StageVerdict(verdict.verdict(), verdict.reason() + warnings(guards), verdict.tiles());
+        return verdict;
     }
 
     private boolean hasStalled(GuardSpec guard, GuardEvidence evidence) {
@@ -106,20 +137,6 @@ public record StageAnalysis(
             return detector.hasStalled(levels, pointMillis(guard, store.steps()));
         Selector total = guard instanceof GuardSpec.Events events ? events.exposure() : null;
         return total != null && detector.hasStalled(total);
-    }
-
-    /** Many libraries create an error counter at the first error, so a counter that nobody sends is no failure. */
-    private String warnings(List<GuardSpec> guards) {
-        StringBuilder text = new StringBuilder();
-        SentMetrics names = store.metricNames(nowMillis);
-        for (GuardSpec guard : guards)
-            if (guard instanceof GuardSpec.Events events
-                    && !names.contains(events.events().metric()))
-                text.append("; warning: guard ")
-                        .append(guard.guard().name())
-                        .append(" counts nothing, because ")
-                        .append(names.explainAbsence(events.events().metric()));
-        return text.toString();
     }
 
     private GuardVerdict compareWithHistory(GuardSpec.Level level) {

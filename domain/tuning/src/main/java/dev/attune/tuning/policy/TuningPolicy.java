@@ -15,9 +15,12 @@ import dev.attune.tuning.guard.GuardChain;
 import dev.attune.tuning.guard.Limits;
 import dev.attune.tuning.signal.Quality;
 import dev.attune.tuning.signal.Selector;
+import dev.attune.tuning.signal.SentMetrics;
 import dev.attune.tuning.signal.Steps;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,13 +119,11 @@ public record TuningPolicy(
     /** All series that the policy reads, for the store to keep. */
     public List<Selector> selectors() {
         List<Selector> selectors = new ArrayList<>();
-        for (Expression each : signals().values()) selectors.addAll(each.selectors());
-        if (method instanceof Method.ByGoal goal && goal.throughput() != null)
-            selectors.addAll(goal.throughput().selectors());
-        if (binding != null) selectors.addAll(binding.selectors());
+        for (Expression each : expressions()) selectors.addAll(each.selectors());
         for (GuardSpec guard : guards) {
             if (guard instanceof GuardSpec.Level level)
                 selectors.addAll(level.expression().selectors());
+            if (guard instanceof GuardSpec.Http) selectors.addAll(HttpMetrics.selectors());
             if (guard instanceof GuardSpec.Events events) {
                 selectors.add(events.events());
                 if (events.exposure() != null) selectors.add(events.exposure());
@@ -214,7 +215,33 @@ public record TuningPolicy(
 
     /** Returns what is valid in this policy but probably not intended. */
     public List<String> warnings() {
-        return method instanceof Method.ByThreshold threshold ? threshold.warnings() : List.of();
+        List<String> warnings = new ArrayList<>();
+        if (method instanceof Method.ByThreshold threshold) warnings.addAll(threshold.warnings());
+        for (Expression each : expressions()) warnings.addAll(each.findUnknownLogLevels());
+        for (GuardSpec each : guards)
+            if (each instanceof GuardSpec.Level level)
+                warnings.addAll(level.expression().findUnknownLogLevels());
+        return warnings.stream().distinct().toList();
+    }
+
+    /** Returns a sentence for each metric or label that the policy reads and no instance sends. */
+    public List<String> findUnsentMetrics(SentMetrics sent) {
+        return Stream.concat(
+                        expressions().stream()
+                                .flatMap(each -> each.selectors().stream())
+                                .map(sent::findProblem),
+                        guards.stream().map(each -> GuardMetrics.findProblem(each, sent)))
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns all expressions except those of the guards. */
+    public List<Expression> expressions() {
+        List<Expression> all = new ArrayList<>(signals().values());
+        if (method instanceof Method.ByGoal goal && goal.throughput() != null) all.add(goal.throughput());
+        if (binding != null) all.add(binding);
+        return all;
     }
 
     /** The climb as a function. */

@@ -21,8 +21,7 @@ import java.util.stream.DoubleStream;
  */
 public final class SignalQuery {
     private static final double EWMA_HALF_LIVES = 5;
-    private static final Set<String> LOG_METRICS =
-            Set.of("log_lines_total", "log_template_total", "log_new_error_templates");
+    static final Set<String> LOG_METRICS = Set.of("log_lines_total", "log_template_total", "log_new_error_templates");
 
     private final SignalStore store;
     private final ConnectedInstances fleet;
@@ -77,6 +76,11 @@ public final class SignalQuery {
     /** Returns the resolution of the store. */
     public Steps steps() {
         return steps;
+    }
+
+    /** Returns the metrics that the application sends. */
+    public SentMetrics sentMetrics() {
+        return store.metricNames(nowMillis);
     }
 
     /** Returns the results of PromQL queries and alerts. */

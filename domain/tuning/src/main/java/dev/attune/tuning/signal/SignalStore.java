@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,10 +241,10 @@ public final class SignalStore {
 
     /** Returns the names of all metrics that are stored or arrived within the last hour. */
     public SentMetrics metricNames(long nowMillis) {
-        SortedSet<String> names = new TreeSet<>();
-        for (String metric : kept.keySet()) if (hasSeriesOf(metric)) names.add(metric);
-        for (Discovered each : discovered(nowMillis)) names.add(each.series().metric());
-        return new SentMetrics(names);
+        List<SeriesId> series = new ArrayList<>();
+        for (Series each : allKept()) series.add(each.id);
+        for (Discovered each : discovered(nowMillis)) series.add(each.series());
+        return new SentMetrics(series);
     }
 
     /** Whether a metric arrived within the last hour that nothing asked for then. */

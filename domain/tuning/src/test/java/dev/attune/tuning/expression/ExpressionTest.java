@@ -113,7 +113,7 @@ class ExpressionTest {
 
     @Test
     void aMistake_isRefusedWithItsPlace() {
-        assertMistake("rate(http_total) > 1", 1, 5, "no matching overload");
+        assertMistake("rate(http_total) > 1", 1, 5, "write rate(metric, 1m)");
         assertMistake("1 +\n  nonsense(3)", 2, 11, "undeclared reference to 'nonsense'");
         assertMistake("rate(http_total{code:\"5\"}, 1m)", 1, 21, "one of = != =~ !~");
         assertMistake("rate(http_total, 5q)", 1, 19, "unit: q");

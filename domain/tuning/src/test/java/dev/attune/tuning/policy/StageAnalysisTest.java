@@ -134,8 +134,14 @@ class StageAnalysisTest {
         assertThat(problem(ERRORS.replace("requests", "calls"))).contains("no instance has sent calls_total");
         assertThat(problem(P95.replace("request_", "db_"))).contains("no buckets");
         String notYetCreated = ERRORS.replace("failed", "timeouts");
-        assertThat(problem(notYetCreated)).isEmpty();
-        assertThat(judge(notYetCreated).reason()).contains("warning: guard errors counts nothing", "timeouts_total");
+        assertThat(problem(notYetCreated)).contains("no instance has sent timeouts_total", "absentIsZero");
+        assertThat(judge(notYetCreated).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(judge(notYetCreated.replace("}", ", absentIsZero: true}")).verdict())
+                .isEqualTo(Verdict.OK);
+        assertThat(problem(ERRORS.replace("failed_total", "'requests_total{code=\"500\"}'")))
+                .contains("has the label code");
+        assertThat(problem("default")).contains("no instance has sent http_server_requests_seconds");
+        assertThat(judge("default").verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     private String problem(String guard) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Refuses a rollout whose PromQL does not run or whose alert is already firing. Then checks the other guards. */
+/** Refuses a rollout whose PromQL does not run or whose alert is unknown or already firing. Then checks the other guards. */
 public record ExternalGuardCheck(Guards guards, PrometheusClient prometheus, AlertService alerts, GuardCheck next)
         implements GuardCheck {
     // The groups are drawn only when the rollout starts.
@@ -43,10 +43,11 @@ public record ExternalGuardCheck(Guards guards, PrometheusClient prometheus, Ale
                     .thenApply(
                             response -> response.failed() ? response.reading().missing() : "");
         if (guard instanceof GuardSpec.Alert alert)
-            return alerts.read(scope)
-                    .thenApply(firing -> firing.isFiring(alert.name())
+            return new AlertReader(alerts, prometheus)
+                    .read(scope, alert.name())
+                    .thenApply(firing -> firing.value() > 0
                             ? "the alert " + alert.name() + " is already firing for " + scope
-                            : "");
+                            : firing.missing());
         return CompletableFuture.completedFuture("");
     }
 

@@ -73,8 +73,7 @@ public final class ExternalQueryPoller {
 
     private CompletableFuture<Reading> fetch(Poll poll) {
         if (poll.query.source() == ExternalQuery.Source.ALERTMANAGER)
-            return alerts.read(poll.scope)
-                    .thenApply(firing -> new Reading(firing.isFiring(poll.query.text()) ? 1 : 0, 1, 0, ""));
+            return new AlertReader(alerts, prometheus).read(poll.scope, poll.query.text());
         return prometheus
                 .query(
                         poll.scope,

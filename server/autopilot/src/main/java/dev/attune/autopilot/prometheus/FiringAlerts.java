@@ -4,19 +4,25 @@ import dev.attune.centre.files.FileRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** The firing alerts of one application, as they are stored and as the API returns them. */
-public record FiringAlerts(List<Firing> alerts) {
+/**
+ * The firing alerts of one application, as they are stored and as the API returns them.
+ *
+ * @param known the names of the alerts that were ever received, oldest first
+ */
+public record FiringAlerts(List<Firing> alerts, List<String> known) {
     /** The maximum number of firing alerts of one application. */
     public static final int ALERTS_MAX = 1_000;
 
-    static final FiringAlerts NONE = new FiringAlerts(List.of());
+    static final FiringAlerts NONE = new FiringAlerts(List.of(), List.of());
 
     /** Longer than Alertmanager's default {@code repeat_interval} of four hours. */
     private static final long EXPIRY_MILLIS = 5 * 3_600_000L;
 
     public FiringAlerts {
         alerts = List.copyOf(alerts);
+        known = known == null ? List.of() : List.copyOf(known);
     }
 
     /**
@@ -31,9 +37,11 @@ public record FiringAlerts(List<Firing> alerts) {
     }
 
     FiringAlerts withoutExpired(long nowMillis) {
-        return new FiringAlerts(alerts.stream()
-                .filter(alert -> nowMillis - alert.receivedMillis < EXPIRY_MILLIS)
-                .toList());
+        return new FiringAlerts(
+                alerts.stream()
+                        .filter(alert -> nowMillis - alert.receivedMillis < EXPIRY_MILLIS)
+                        .toList(),
+                known);
     }
 
     FiringAlerts apply(AlertNotification notification, long nowMillis) {
@@ -45,6 +53,11 @@ public record FiringAlerts(List<Firing> alerts) {
         }
         if (byId.size() > ALERTS_MAX)
             throw FileRequests.invalid("firing alerts: " + byId.size() + " (expected: <= " + ALERTS_MAX + ")");
-        return new FiringAlerts(List.copyOf(byId.values()));
+        List<String> names = Stream.concat(
+                        known.stream(), notification.alerts().stream().map(AlertNotification.Entry::name))
+                .distinct()
+                .toList();
+        return new FiringAlerts(
+                List.copyOf(byId.values()), names.subList(Math.max(0, names.size() - ALERTS_MAX), names.size()));
     }
 }

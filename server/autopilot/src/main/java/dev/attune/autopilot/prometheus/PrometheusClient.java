@@ -13,6 +13,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -29,6 +30,10 @@ public final class PrometheusClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int RESPONSE_BYTES_MAX = 64 << 10;
 
+    private static final int RULES_BYTES_MAX = 4 << 20;
+    private static final Duration RULES_VALIDITY = Duration.ofSeconds(30);
+
+    private final Map<PrometheusServer, CachedRules> rules = new HashMap<>();
     private volatile Map<String, PrometheusServer> servers = Map.of();
     // Created on first use, because it loads all of TLS.
     private @Nullable HttpClient http;
@@ -69,6 +74,30 @@ public final class PrometheusClient {
         return http().sendAsync(request.build(), head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT))
                 .thenApply(response -> PrometheusResponse.parse(response.statusCode(), response.body()))
                 .exceptionally(failure -> describe(server, Problems.unwrap(failure)));
+    }
+
+    private record CachedRules(long requestedNanos, CompletableFuture<AlertRules> result) {}
+
+    /** Returns the alerting rules of an environment's server, which are cached briefly. The future never fails. */
+    synchronized CompletableFuture<AlertRules> listAlertRules(String environment) {
+        PrometheusServer server = servers.getOrDefault(environment, servers.get(ANY_ENVIRONMENT));
+        if (server == null)
+            return CompletableFuture.completedFuture(
+                    AlertRules.unknown("no Prometheus is configured to list its rules"));
+        rules.values().removeIf(each -> System.nanoTime() - each.requestedNanos > RULES_VALIDITY.toNanos());
+        return rules.computeIfAbsent(server, absent -> new CachedRules(System.nanoTime(), fetchAlertRules(server)))
+                .result;
+    }
+
+    private CompletableFuture<AlertRules> fetchAlertRules(PrometheusServer server) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        server.queryAddress().resolve("rules?type=alert&exclude_alerts=true"))
+                .timeout(TIMEOUT);
+        server.headers().forEach(request::setHeader);
+        return http().sendAsync(request.build(), head -> new BoundedText(RULES_BYTES_MAX, TIMEOUT))
+                .thenApply(response -> AlertRules.parse(response.statusCode(), response.body()))
+                .exceptionally(failure -> AlertRules.unknown("the rules of Prometheus could not be read ("
+                        + Problems.unwrap(failure).getClass().getSimpleName() + ")"));
     }
 
     private static PrometheusResponse describe(PrometheusServer server, Throwable cause) {

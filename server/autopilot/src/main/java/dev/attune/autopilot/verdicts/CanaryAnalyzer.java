@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,7 @@ public final class CanaryAnalyzer {
     private final RolloutTimes times;
     private final Map<String, Optional<List<GuardSpec>>> guarded = new HashMap<>();
     private final Map<String, StageWatch> watches = new HashMap<>();
+    private List<RolloutRecord> runningBefore = List.of();
 
     /**
      * What it stands on.
@@ -71,12 +73,37 @@ public final class CanaryAnalyzer {
         return dependencies.unfinished().get().thenCompose(all -> {
             forget(all);
             times.note(all, dependencies.clock().millis());
-            CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+            CompletableFuture<Void> done = noteRollbacks(all);
             for (Rollout each : all)
                 if (each.record().plan().strategy() instanceof Strategy.Progressive)
                     done = done.thenCompose(before -> look(each));
             return done;
         });
+    }
+
+    /** Reads how the rollouts ended that were running at the previous check. */
+    private synchronized CompletableFuture<Void> noteRollbacks(List<Rollout> running) {
+        List<RolloutRecord> before = runningBefore;
+        runningBefore = running.stream().map(Rollout::record).toList();
+        Set<String> names = runningBefore.stream().map(CanaryAnalyzer::name).collect(Collectors.toSet());
+        return CompletableFuture.allOf(before.stream()
+                .filter(each -> !names.contains(name(each)))
+                .map(this::noteIfRolledBack)
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private CompletableFuture<Void> noteIfRolledBack(RolloutRecord ended) {
+        return reads.one(RolloutKeys.record(ended.environment(), ended.number()), ReadLevel.STALE)
+                .thenAccept(found -> {
+                    if (found.isPresent()
+                            && RolloutRecordCodec.decodeRecord(found.get().value())
+                                            .phase()
+                                    != Phase.COMMITTED)
+                        times.noteRollback(
+                                ended.environment(),
+                                ended.number(),
+                                dependencies.clock().millis());
+                });
     }
 
     private static String name(RolloutRecord record) {

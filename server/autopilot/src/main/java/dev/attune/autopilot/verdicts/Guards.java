@@ -2,6 +2,7 @@ package dev.attune.autopilot.verdicts;
 
 import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.policy.GuardSpec;
+import dev.attune.tuning.policy.HttpMetrics;
 import dev.attune.tuning.policy.PolicyReader;
 import dev.attune.tuning.signal.Selector;
 import java.util.ArrayList;
@@ -29,6 +30,8 @@ public final class Guards {
         for (GuardSpec each : guards) {
             if (each instanceof GuardSpec.Level level) {
                 selectors.addAll(level.expression().selectors());
+            } else if (each instanceof GuardSpec.Http) {
+                selectors.addAll(HttpMetrics.selectors());
             } else if (each instanceof GuardSpec.Events events) {
                 selectors.add(events.events());
                 Selector exposure = events.exposure();

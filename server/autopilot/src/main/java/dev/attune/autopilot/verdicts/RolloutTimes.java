@@ -22,12 +22,19 @@ public final class RolloutTimes {
     /** As long as signals are kept in steps. */
     private static final long KEPT_MILLIS = 4L * 3_600_000;
 
+    /** Requests that began under a harmful release still time out, and are reported, after its rollback. */
+    private static final int AFTERMATH_STEPS = 4;
+
     private final Map<SignalScope, TreeMap<Long, Span>> spans = new HashMap<>();
 
     /** How long it may take until a rollout is noticed, and until its effect has ended. */
     private final long marginMillis;
 
+    private final long aftermathMillis;
+    private final Map<SignalScope, Long> calmFromMillis = new HashMap<>();
+
     public RolloutTimes(Steps steps) {
+        aftermathMillis = steps.times(AFTERMATH_STEPS);
         marginMillis = Math.max(1_000, steps.millis());
     }
 
@@ -44,6 +51,22 @@ public final class RolloutTimes {
         }
         spans.values().forEach(all -> all.values().removeIf(each -> each.toMillis() < nowMillis - KEPT_MILLIS));
         spans.values().removeIf(Map::isEmpty);
+        calmFromMillis.keySet().retainAll(spans.keySet());
+    }
+
+    /** Extends the time of a rollout that was just rolled back by its aftermath. */
+    synchronized void noteRollback(String environment, long rollout, long nowMillis) {
+        spans.forEach((scope, known) -> {
+            Span span = known.get(rollout);
+            if (span == null || !scope.environment().equals(environment)) return;
+            known.put(rollout, new Span(span.fromMillis(), Math.max(span.toMillis(), nowMillis + aftermathMillis)));
+            calmFromMillis.put(scope, nowMillis + aftermathMillis);
+        });
+    }
+
+    /** Returns the time from which an application's metrics no longer show a release that was rolled back; 0 if there was none. */
+    synchronized long calmFromMillis(SignalScope scope) {
+        return calmFromMillis.getOrDefault(scope, 0L);
     }
 
     private void note(SignalScope scope, RolloutRecord record, long nowMillis) {

@@ -43,6 +43,9 @@ final class StageWatch {
     /** So near a deployment nobody can tell which of the two changed what. */
     private static final long BESIDE_MILLIS = 600_000;
 
+    /** A longer window would leave the canaries unchecked for too long. */
+    private static final long LOOK_BACK_MILLIS_MAX = 300_000;
+
     private final LeaderSignalStore signals;
     private final List<GuardSpec> guards;
     private final RolloutTimes times;
@@ -75,7 +78,7 @@ final class StageWatch {
         ComparisonGroups sides = ComparisonGroups.of(record, rollout.targets());
         if (record.at().stage() != stage) begin(record, sides, nowMillis);
         if (!sides.settled()) return Optional.empty();
-        if (changedAtMillis < 0) changedAtMillis = nowMillis;
+        if (changedAtMillis < 0) changedAtMillis = Math.max(nowMillis, findCalmMillis());
         long step = signals.steps().at(nowMillis);
         if (step == lookedStep) return Optional.empty();
         lookedStep = step;
@@ -91,6 +94,9 @@ final class StageWatch {
             if (none || one.verdict().compareTo(worst.verdict()) > 0) worst = one;
             none = false;
         }
+        if (changedAtMillis > nowMillis && worst.verdict() == Verdict.INCONCLUSIVE)
+            worst = new StageVerdict(
+                    worst.verdict(), "the metrics still show the release that was rolled back", worst.tiles());
         Judgement judgement = judgement(worst.verdict());
         String reason = judgement == Judgement.UNDECIDED
                 ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + worst.reason()
@@ -98,6 +104,16 @@ final class StageWatch {
         return Optional.of(new Finding(
                 new dev.attune.rollout.record.VerdictRecord(record.step(), judgement, score(worst), reason),
                 evidence(record, judgement, reason, shown, nowMillis)));
+    }
+
+    /** Returns the time from which no guard reads what an earlier, rolled-back release caused. */
+    private long findCalmMillis() {
+        long lookBack = guards.stream()
+                .mapToLong(each -> StageAnalysis.lookBackMillis(each, signals.steps()))
+                .max()
+                .orElse(0);
+        return compared.keySet().stream().mapToLong(times::calmFromMillis).max().orElse(0)
+                + Math.min(LOOK_BACK_MILLIS_MAX, lookBack);
     }
 
     private void begin(RolloutRecord record, ComparisonGroups sides, long nowMillis) {

@@ -33,6 +33,9 @@ public final class GuardTexts {
                 ArrayNode counts = json.putArray("counts").add(events.events().toString());
                 Selector exposure = events.exposure();
                 if (exposure != null) counts.add(exposure.toString());
+                if (events.absentIsZero()) json.put("absentIsZero", true);
+            } else if (each instanceof GuardSpec.Http http) {
+                json.put("http", http.aspect().name().toLowerCase(Locale.ROOT));
             } else if (each instanceof GuardSpec.PromQl promQl) {
                 json.put("promql", promQl.query().text());
             } else if (each instanceof GuardSpec.Alert alert) {

@@ -17,6 +17,8 @@ class GuardTextsTest {
                 guards:
                   - {name: p95, expr: 'quantile(0.95, latency{uri="/a b"}, 1m)', margin: 10%, critical: true, limit: 2}
                   - {name: errors, counts: ['failed_total{code=~"5.."}', requests_total], worse: up, margin: 50%}
+                  - {name: timeouts, counts: [timeouts_total], absentIsZero: true}
+                  - default
                   - {name: news, newErrorTemplate: true}
                 """);
 

@@ -64,7 +64,7 @@ final class ProfileIT {
                 spec:
                   mode: recommend
                   key: queue.size
-                  envelope: [100, 500]
+                  envelope: [256, 556]
                   goal: {metric: 'max(heap, 1s)', below: 0.8, kind: hard, gain: auto}
                   limits: {tick: 1s}
                 """);

@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,8 @@ final class PrometheusIT {
 
         assertThat(release(cluster, directory, "true", "x=promql:sum(;limit=1").text())
                 .contains("parse error");
+        assertThat(release(cluster, directory, "true", "lag=alert:ReplicaLg").text())
+                .contains("Prometheus has no such rule; nearest names: ReplicaLag");
         ProcessResult harmful = release(cluster, directory, "true", ERRORS);
         assertThat(harmful.code()).as(harmful.text()).isEqualTo(9);
         assertThat(harmful.text()).contains("past the limit of 0.1");
@@ -84,7 +87,9 @@ final class PrometheusIT {
                 .at("/data/result/0/value/1")
                 .asText()
                 .equals("0"));
-        ProcessResult harmless = release(cluster, directory, "harmless", ERRORS);
+        // This window still contains the errors of the release that was rolled back.
+        String recentErrors = "errors=promql:max(max_over_time(error_share[5s]));limit=0.1";
+        ProcessResult harmless = release(cluster, directory, "harmless", recentErrors, "--guard=lag=alert:ReplicaLag");
         assertThat(harmless.code()).as(harmless.text()).isZero();
         checkPolicies(cluster, terminal, directory);
     }
@@ -122,24 +127,16 @@ final class PrometheusIT {
                 .contains("alert(\"ReplicaLag\")");
     }
 
-    private static ProcessResult release(ServerCluster cluster, Path directory, String broken, String guard)
-            throws Exception {
+    private static ProcessResult release(
+            ServerCluster cluster, Path directory, String broken, String guard, String... options) throws Exception {
         Files.writeString(
                 directory.resolve("next.yaml"), "broken: " + broken + "\nbatch: true\nexport: true\nnext: 1\n");
+        List<String> command = new ArrayList<>(List.of(
+                "release", "prod", "--put=orders/application.yaml=next.yaml", "--strategy=progressive", "--wait"));
+        command.addAll(List.of("--stage", broken.equals("true") ? "1:120" : "1:3", "--guard", guard));
+        command.addAll(List.of(options));
         return new InProcessCli(directory, String.join(",", cluster.endpoints()), cluster.token())
-                .run(
-                        "",
-                        "release",
-                        "prod",
-                        "--put",
-                        "orders/application.yaml=next.yaml",
-                        "--strategy",
-                        "progressive",
-                        "--stage",
-                        broken.equals("true") ? "1:120" : "1:3",
-                        "--wait",
-                        "--guard",
-                        guard);
+                .run("", command.toArray(String[]::new));
     }
 
     private Set<String> values(String key) {

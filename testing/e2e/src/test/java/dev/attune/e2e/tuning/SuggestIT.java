@@ -64,8 +64,25 @@ final class SuggestIT {
                                 "put",
                                 "prod/orders/pool.policy"))
                         .contains("it would have made");
+                checkWarnings(terminal);
             }
         }
+    }
+
+    private static void checkWarnings(TuneTerminal terminal) throws Exception {
+        String doubtful =
+                """
+    kind: TuningPolicy
+    metadata: {name: doubtful, app: orders}
+    spec:
+      key: unused
+      steps: {when: 'last(adapter_hikari_mx) > 1 || logs("timed out", 1m) > 1', change: +2}
+    """;
+        assertThat(terminal.attune(doubtful, "put", "prod/orders/doubtful.policy"))
+                .contains(
+                        "multiplies the value by 3",
+                        "timed out is not a log level",
+                        "nearest names: adapter_hikari_max");
     }
 
     private static void reportPool(Config config) {

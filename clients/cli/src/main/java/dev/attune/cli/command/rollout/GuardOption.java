@@ -1,6 +1,8 @@
 package dev.attune.cli.command.rollout;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.attune.cli.output.CliJson;
 import java.util.regex.Pattern;
 
@@ -11,16 +13,18 @@ import java.util.regex.Pattern;
 final class GuardOption {
     private static final String COUNTS = "counts:";
     private static final String PROMQL = "promql:";
+    private static final String HTTP = "http:";
     private static final String ALERT = "alert:";
     // A semicolon inside a label value does not end the query.
     private static final Pattern SETTING_SEPARATOR = Pattern.compile(";(?=[^\"'`]*$)");
     private static final String EXPECTED =
-            " (expected: NAME=EXPRESSION, NAME=counts:EVENTS[/TOTAL], NAME=promql:QUERY, NAME=alert:ALERT or new-errors, then ;margin=10%;worse=down)";
+            " (expected: default, NAME=EXPRESSION, NAME=counts:EVENTS[/TOTAL], NAME=promql:QUERY, NAME=alert:ALERT or new-errors, then ;margin=10%;worse=down)";
 
     private GuardOption() {}
 
     /** The guard as a policy would have it. */
-    static ObjectNode parse(String text) {
+    static JsonNode parse(String text) {
+        if (text.strip().equals("default")) return TextNode.valueOf("default");
         String[] parts = SETTING_SEPARATOR.split(text, -1);
         ObjectNode guard = CliJson.object();
         if (parts[0].equals("new-errors")) {
@@ -31,6 +35,7 @@ final class GuardOption {
             guard.put("name", parts[0].substring(0, sign).strip()).put("critical", true);
             String what = parts[0].substring(sign + 1).strip();
             if (what.startsWith(COUNTS)) counts(guard, what.substring(COUNTS.length()));
+            else if (what.matches(HTTP + "\\w+")) guard.put("http", what.substring(HTTP.length()));
             else if (what.startsWith(PROMQL)) guard.put("promql", what.substring(PROMQL.length()));
             else if (what.startsWith(ALERT))
                 guard.put("alert", what.substring(ALERT.length()).strip());
@@ -61,6 +66,7 @@ final class GuardOption {
         String value = sign < 0 ? "" : setting.substring(sign + 1);
         switch (name) {
             case "margin", "limit", "worse", "scale" -> guard.put(name, value);
+            case "absentIsZero" -> guard.put(name, sign < 0 ? "true" : value);
             case "info" -> guard.put("critical", false);
             default -> throw new IllegalArgumentException("--guard: " + text + EXPECTED);
         }

@@ -67,7 +67,7 @@ final class RolloutOptions {
             names = "--guard",
             paramLabel = "GUARD",
             description = {
-                "progressive: roll back if this gets worse: NAME=EXPRESSION, NAME=counts:EVENTS/TOTAL, NAME=promql:QUERY, NAME=alert:ALERT or new-errors."
+                "progressive: roll back if this gets worse: default (errors, latency and throughput of HTTP requests), NAME=EXPRESSION, NAME=counts:EVENTS/TOTAL, NAME=promql:QUERY, NAME=alert:ALERT or new-errors."
                         + " Repeatable.",
                 "Add ;margin=10%% ;worse=up|down ;limit=2 to adjust it, or ;info to only report it."
             })

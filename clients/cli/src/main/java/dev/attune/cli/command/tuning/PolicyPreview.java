@@ -23,13 +23,22 @@ public final class PolicyPreview {
         if (!file.file().endsWith(".policy") || context.json()) return;
         try {
             ApiClient client = context.client();
-            long seconds = findSpanSeconds(client, file);
+            JsonNode listing = client.get("/api/v1/envs/" + ApiRequest.encode(file.environment()) + "/tune");
+            for (JsonNode problem : listing.path("problems"))
+                if (problem.asText().startsWith(file + ": "))
+                    context.terminal().say("attune: " + problem.asText().substring((file + ": ").length()));
+            long seconds = findSpanSeconds(listing, file);
             if (seconds == 0) return;
             String path = TuneCommands.application(file.environment(), file.application()) + "/backtest?seconds="
                     + seconds + "&cluster=" + ApiRequest.encode(file.cluster());
             for (JsonNode report :
-                    client.call(ApiRequest.raw("POST", path, text)).path("policies"))
+                    client.call(ApiRequest.raw("POST", path, text)).path("policies")) {
+                for (JsonNode warning : report.path("warnings"))
+                    context.terminal()
+                            .say("attune: warning: policy "
+                                    + report.path("policy").asText() + ": " + warning.asText());
                 context.terminal().say(summarize(report, seconds));
+            }
         } catch (AttuneException e) {
             context.terminal()
                     .say("attune: the policy is saved, but it was not tried on past metrics: " + e.getMessage());
@@ -37,10 +46,9 @@ public final class PolicyPreview {
     }
 
     /** Returns 0 if the file has no tuning policy, or one that needs trials. */
-    private static long findSpanSeconds(ApiClient client, Coordinate file) {
+    private static long findSpanSeconds(JsonNode listing, Coordinate file) {
         long seconds = 0;
-        for (JsonNode policy : client.get("/api/v1/envs/" + ApiRequest.encode(file.environment()) + "/tune")
-                .path("policies")) {
+        for (JsonNode policy : listing.path("policies")) {
             if (!policy.path("application").asText().equals(file.application())
                     || !policy.path("cluster").asText().equals(file.cluster())
                     || !policy.path("policyFile").asText().equals(file.file())) continue;

@@ -7,8 +7,10 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.rollout.RolloutCommands;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Progress;
+import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,12 +76,43 @@ final class ProfileTrials {
         Thread undo = new Thread(this::abortQuietly, "attune-profile-undo");
         Runtime.getRuntime().addShutdownHook(undo);
         try {
-            for (double each : shuffled) tried.add(one(each, tried.size() + 1, shuffled.size()));
+            double current = readCurrentValue();
+            for (double each : shuffled) if (each != current) tried.add(one(each, tried.size() + 1, shuffled.size()));
+            if (shuffled.contains(current) && !tried.isEmpty())
+                tried.add(measureCurrent(current, tried.get(0).instances));
         } finally {
             abortQuietly();
             Runtime.getRuntime().removeShutdownHook(undo);
         }
         return body(tried, System.nanoTime());
+    }
+
+    /** Returns the key's value in the file, or NaN if it is not a number. */
+    private double readCurrentValue() {
+        Coordinate file = new Coordinate(
+                policy.path("environment").asText(),
+                policy.path("application").asText(),
+                policy.path("cluster").asText(),
+                policy.path("file").asText());
+        return new FileApi(client)
+                .get(file, null)
+                .path("keys")
+                .path(policy.path("key").asText())
+                .asDouble(Double.NaN);
+    }
+
+    /** The current value needs no rollout. */
+    private Tried measureCurrent(double value, List<String> instances) throws InterruptedException {
+        long from = System.nanoTime();
+        long seconds = settleSeconds + measureSeconds;
+        try (Progress progress =
+                context.terminal().progress("the current value " + text(value) + ", seconds", seconds)) {
+            for (long done = 0; done < seconds; done++) {
+                progress.at(done);
+                Thread.sleep(1_000);
+            }
+        }
+        return new Tried(value, from, System.nanoTime(), instances);
     }
 
     private record Tried(double value, long fromNanos, long toNanos, List<String> instances) {}

@@ -196,14 +196,20 @@ final class TuneReportCommands {
             JsonNode found = context.client().call(learn);
             context.answer(
                     found,
-                    () -> String.format(
-                            Locale.ROOT,
-                            "gain %s from %d values, R² %.2f, noise %.1f %%, delay %d ticks",
-                            found.path("gain").asText(),
-                            found.path("settings").asInt(),
-                            found.path("r2").asDouble(),
-                            found.path("noise").asDouble() * 100,
-                            found.path("delayTicks").asInt()));
+                    () -> found.has("knee")
+                            ? "the metric has a knee: the goal is missed at "
+                                    + MetricChart.format(
+                                            found.at("/knee/missed").asDouble()) + " and met at "
+                                    + MetricChart.format(found.at("/knee/met").asDouble())
+                                    + ", and further values change little. No gain fits; a policy without a gain finds the value by measuring."
+                            : String.format(
+                                    Locale.ROOT,
+                                    "gain %s from %d values, R² %.2f, noise %.1f %%, delay %d ticks",
+                                    found.path("gain").asText(),
+                                    found.path("settings").asInt(),
+                                    found.path("r2").asDouble(),
+                                    found.path("noise").asDouble() * 100,
+                                    found.path("delayTicks").asInt()));
             return 0;
         }
     }

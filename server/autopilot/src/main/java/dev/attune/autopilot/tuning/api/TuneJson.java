@@ -21,6 +21,7 @@ import dev.attune.tuning.expression.Evaluation;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Policies and decisions as the API shows them. */
@@ -239,7 +240,10 @@ final class TuneJson {
         return json;
     }
 
-    static ObjectNode profile(GainProfile profile) {
+    static ObjectNode profile(BacktestService.Profiled result) {
+        GainProfile profile = result.gain();
+        if (profile == null)
+            return Json.object().set("knee", Json.tree(Json.write(Objects.requireNonNull(result.knee()))));
         return Json.object()
                 .put("gain", profile.model().gain())
                 .put("error", profile.model().error())
@@ -258,6 +262,7 @@ final class TuneJson {
                 .put("policy", tried.policy())
                 .put("ticks", report.ticks())
                 .put("changes", report.changes());
+        tried.warnings().forEach(json.putArray("warnings")::add);
         number(json, "low", report.low());
         number(json, "high", report.high());
         ObjectNode codes = json.putObject("refusedOrNothing");

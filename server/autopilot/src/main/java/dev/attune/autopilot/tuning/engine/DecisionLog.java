@@ -63,7 +63,8 @@ final class DecisionLog {
                 said,
                 DecisionEntry.Effect.NOTHING,
                 leadership.term(),
-                Base64.getEncoder().encodeToString(record.toArray()));
+                Base64.getEncoder().encodeToString(record.toArray()),
+                null);
     }
 
     /** Returns the policy's health after a decision. */

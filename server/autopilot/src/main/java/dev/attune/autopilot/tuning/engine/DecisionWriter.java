@@ -160,7 +160,8 @@ final class DecisionWriter {
                 decision.guards().to().text(),
                 Explanation.sentence(decision),
                 log.health(isGoalLost(decision), refusal, due.tick().nowMillis()));
-        return log.entry(due.tick().nowMillis(), due.model(), said, decision.toBytes());
+        return log.entry(due.tick().nowMillis(), due.model(), said, decision.encodeBody())
+                .withGoalStates(decision.encodeGoalStates());
     }
 
     /** A goal is lost when the controller gives up or has missed it for long, and stays lost until it is met. */

@@ -53,7 +53,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis) {
         long ready = services.signals().sinceMillis();
         if (ready == Long.MAX_VALUE) return "this node stores no metrics";
         long warm = ready + at.policy().spec().warmUpMillis();
-        return nowMillis >= warm ? "" : "the leader is new, and listens for  " + (warm - nowMillis) / 1_000 + " s more";
+        return nowMillis >= warm ? "" : "the leader is new, and listens for " + (warm - nowMillis) / 1_000 + " s more";
     }
 
     /**

@@ -18,8 +18,10 @@ import dev.attune.centre.policies.PolicyTexts;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
 import dev.attune.tuning.backtest.Backtest;
 import dev.attune.tuning.backtest.ProfileSamples;
+import dev.attune.tuning.control.Knee;
 import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.Decider;
@@ -30,7 +32,7 @@ import dev.attune.tuning.signal.SignalQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries policies against what was measured, and learns models from it. Only where signals are kept, which is the leader; any
@@ -51,8 +53,11 @@ public final class BacktestService {
         this.texts = texts;
     }
 
-    /** A policy, and what it would have done. */
-    public record Tried(String policy, Backtest.Report report) {}
+    /** A policy, what it would have done, and the metrics that it lacks. */
+    public record Tried(String policy, Backtest.Report report, List<String> warnings) {}
+
+    /** The result of a profile: a gain, or a knee if no gain fits. The other one is null. */
+    public record Profiled(@Nullable GainProfile gain, @Nullable Knee knee) {}
 
     /** Tries the tuning policies of a text over the last {@code sinceMillis}. */
     public CompletableFuture<List<Tried>> backtest(Principal caller, Coordinate place, String text, long sinceMillis) {
@@ -70,14 +75,23 @@ public final class BacktestService {
         CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
         for (TuningPolicy each : policies)
             chain = chain.thenCompose(done -> one(place, each, sinceMillis))
-                    .thenAccept(report -> tried.add(new Tried(each.metadata().name(), report)));
+                    .thenCompose(report -> services.signals()
+                            .ask(
+                                    place.environment(),
+                                    place.application(),
+                                    (store, fleet) -> new Tried(
+                                            each.metadata().name(),
+                                            report,
+                                            fleet.size() == 0
+                                                    ? List.of()
+                                                    : each.findUnsentMetrics(store.metricNames(
+                                                            services.clock().millis())))))
+                    .thenAccept(tried::add);
         return chain.thenApply(done -> tried);
     }
 
     private static boolean usesPromQl(TuningPolicy policy) {
-        Expression throughput = policy.method() instanceof Method.ByGoal goal ? goal.throughput() : null;
-        return Stream.concat(policy.signals().values().stream(), Stream.of(policy.binding(), throughput))
-                .anyMatch(each -> each != null && Expression.calls(each.text(), "promql"));
+        return policy.expressions().stream().anyMatch(each -> Expression.calls(each.text(), "promql"));
     }
 
     private CompletableFuture<Backtest.Report> one(Coordinate place, TuningPolicy spec, long sinceMillis) {
@@ -126,7 +140,7 @@ public final class BacktestService {
      *
      * @param tried the values that some instances had, when; empty for those that the file's releases gave to all
      */
-    public CompletableFuture<GainProfile> profile(Principal caller, PolicyId id, List<ProfileSamples.Held> tried) {
+    public CompletableFuture<Profiled> profile(Principal caller, PolicyId id, List<ProfileSamples.Held> tried) {
         return views.one(caller, Verb.RELEASE, id).thenCompose(one -> {
             requireSignals();
             LoadedPolicy policy = one.policy();
@@ -134,26 +148,51 @@ public final class BacktestService {
                 throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only policies with a goal have a profile.");
             return views.file(one).thenCompose(target -> held(policy, target, tried)
                     .thenCompose(held -> measured(policy, goal, target, held))
-                    .thenCompose(samples -> {
-                        Model.Profile fitted = fit(goal, samples, delay(policy.spec()));
-                        GainProfile profile = new GainProfile(
-                                DecisionEntry.Measured.of(fitted.model()),
-                                services.clock().millis(),
-                                caller.name(),
-                                samples.size(),
-                                fitted.r2(),
-                                fitted.spearman());
-                        TransactionBuilder transaction = new TransactionBuilder()
-                                .put(TuneKeys.profile(id), profile.encode())
-                                .write(services.audit()
-                                        .record(
-                                                caller.name(),
-                                                "tune.profile",
-                                                id.toString(),
-                                                "gain " + fitted.model().gain()));
-                        return services.reads().run(transaction.txn()).thenApply(done -> profile);
-                    }));
+                    .thenCompose(samples -> store(caller, id, analyze(caller, goal, samples, delay(policy.spec())))));
         });
+    }
+
+    private Profiled analyze(Principal caller, Method.ByGoal goal, List<Model.Sample> samples, int delayTicks) {
+        try {
+            Model.Profile fitted = Model.fit(samples, goal.goal().log(), delayTicks);
+            return new Profiled(
+                    new GainProfile(
+                            DecisionEntry.Measured.of(fitted.model()),
+                            services.clock().millis(),
+                            caller.name(),
+                            samples.size(),
+                            fitted.r2(),
+                            fitted.spearman()),
+                    null);
+        } catch (IllegalArgumentException e) {
+            return new Profiled(
+                    null,
+                    Knee.find(samples, goal.goal())
+                            .orElseThrow(() -> new AttuneException(
+                                    ErrorCode.FAILED_PRECONDITION,
+                                    e.getMessage()
+                                            + "; set the key to a few values and leave each for some windows. A goal also works without a profile.",
+                                    e)));
+        }
+    }
+
+    /** Stores the gain. A knee removes an earlier gain, so that the policy searches. */
+    private CompletableFuture<Profiled> store(Principal caller, PolicyId id, Profiled result) {
+        GainProfile gain = result.gain();
+        TransactionBuilder transaction = new TransactionBuilder()
+                .write(
+                        gain == null
+                                ? Operation.Delete.of(TuneKeys.profile(id))
+                                : Operation.Put.of(TuneKeys.profile(id), gain.encode()))
+                .write(services.audit()
+                        .record(
+                                caller.name(),
+                                "tune.profile",
+                                id.toString(),
+                                gain == null
+                                        ? "no gain"
+                                        : "gain " + gain.model().gain()));
+        return services.reads().run(transaction.txn()).thenApply(done -> result);
     }
 
     private CompletableFuture<List<Model.Sample>> measured(
@@ -193,17 +232,6 @@ public final class BacktestService {
             held.add(new ProfileSamples.Held(Setting.of(value).number(), each.timeMillis(), until));
         }
         return held;
-    }
-
-    private static Model.Profile fit(Method.ByGoal goal, List<Model.Sample> samples, int delayTicks) {
-        try {
-            return Model.fit(samples, goal.goal().log(), delayTicks);
-        } catch (IllegalArgumentException e) {
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    e.getMessage() + "; set the key to a few values and leave each for some windows",
-                    e);
-        }
     }
 
     /** Ticks until a change shows: the way to the instances and back, and half of what the metric looks over. */

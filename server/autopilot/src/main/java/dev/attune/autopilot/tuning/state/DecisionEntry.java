@@ -17,9 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param made what it changed
  * @param term of the leader that took it
  * @param record the canonical bytes, in Base64
+ * @param goalStates the end of a goal's record, in Base64, or null; separate because version 26f2b12 refuses a longer record
  */
 public record DecisionEntry(
-        long number, long atMillis, Source source, Said said, Effect made, long term, String record) {
+        long number,
+        long atMillis,
+        Source source,
+        Said said,
+        Effect made,
+        long term,
+        String record,
+        @Nullable String goalStates) {
     /**
      * What the decision was taken by.
      *
@@ -69,11 +77,27 @@ public record DecisionEntry(
     }
 
     public DecisionEntry with(Effect effect) {
-        return new DecisionEntry(number, atMillis, source, said, effect, term, record);
+        return new DecisionEntry(number, atMillis, source, said, effect, term, record, goalStates);
+    }
+
+    public DecisionEntry withGoalStates(Bytes states) {
+        if (states.isEmpty()) return this;
+        return new DecisionEntry(
+                number,
+                atMillis,
+                source,
+                said,
+                made,
+                term,
+                record,
+                Base64.getEncoder().encodeToString(states.toArray()));
     }
 
     public Bytes recordBytes() {
-        return Bytes.wrap(Base64.getDecoder().decode(record));
+        Bytes body = Bytes.wrap(Base64.getDecoder().decode(record));
+        return goalStates == null
+                ? body
+                : body.concat(Bytes.wrap(Base64.getDecoder().decode(goalStates)));
     }
 
     public Bytes encode() {

@@ -239,9 +239,10 @@ class DecisionServiceTest {
                 .as("it searches without a profile")
                 .isNull();
 
-        GainProfile profile = bed.lab
+        GainProfile profile = Objects.requireNonNull(bed.lab
                 .profile(TuningFixture.by("ana"), TuningFixture.QUEUE, List.of())
-                .join();
+                .join()
+                .gain());
         assertThat(bed.audited("ana")).contains("tune.profile");
 
         assertThat(profile.settings()).isEqualTo(5);

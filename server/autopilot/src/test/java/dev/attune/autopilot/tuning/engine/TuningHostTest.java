@@ -10,6 +10,7 @@ import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.audit.AuditRecord;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyRange;
@@ -370,5 +371,21 @@ class TuningHostTest {
 
         assertThat(bed.decisions(TuningFixture.QUEUE)).hasSize(100);
         assertThat(bed.newest(TuningFixture.QUEUE).number()).isGreaterThan(120);
+    }
+
+    @Test
+    void aGoalsState_isStoredOutsideTheRecordThatEarlierVersionsRead() {
+        policy(TuningFixture.POLICY);
+        bed.steps(host, 8);
+        DecisionEntry entry = bed.newest(TuningFixture.QUEUE);
+        String stored = entry.encode().toUtf8();
+        DecisionEntry earlier = DecisionEntry.decode(Bytes.utf8(stored.replaceFirst(",\"goalStates\":\"[^\"]+\"", "")));
+
+        assertThat(RecordedDecision.read(entry.recordBytes()).after().goal())
+                .isNotEqualTo(Bytes.EMPTY)
+                .isEqualTo(bed.state(TuningFixture.QUEUE).remembered().goal());
+        assertThat(RecordedDecision.read(earlier.recordBytes()).after().goal()).isEqualTo(Bytes.EMPTY);
+        assertThat(RecordedDecision.read(earlier.recordBytes()).after().guards().quarantines())
+                .isEmpty();
     }
 }

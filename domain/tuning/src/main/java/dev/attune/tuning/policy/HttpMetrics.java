@@ -1,0 +1,67 @@
+package dev.attune.tuning.policy;
+
+import dev.attune.tuning.signal.Selector;
+import dev.attune.tuning.signal.SentMetrics;
+import dev.attune.tuning.signal.SignalQuery;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The HTTP server metrics of an application, in the convention of Spring or OpenTelemetry. Requests to the Actuator are left out,
+ * because health checks succeed while the application's own requests hang.
+ *
+ * @param seconds the sum of the durations of {@code succeeded}; the same selector if that is a histogram
+ */
+public record HttpMetrics(Selector all, Selector failed, Selector succeeded, Selector seconds) {
+    private static final String SPRING = "http_server_requests_seconds";
+    private static final String OPEN_TELEMETRY = "http_server_request_duration_seconds";
+
+    static final String ABSENT = "no instance has sent " + SPRING + " or " + OPEN_TELEMETRY
+            + "; they need Spring Boot Actuator or OpenTelemetry, and a first request";
+
+    private static final List<HttpMetrics> CONVENTIONS = List.of(
+            of(SPRING, SPRING, "uri", "status"),
+            of(OPEN_TELEMETRY, OPEN_TELEMETRY, "http_route", "http_response_status_code"),
+            of(SPRING + "_count", SPRING + "_sum", "uri", "status"),
+            of(OPEN_TELEMETRY + "_count", OPEN_TELEMETRY + "_sum", "http_route", "http_response_status_code"));
+
+    private static HttpMetrics of(String count, String sum, String route, String status) {
+        String own = "{" + route + "!~\".*/actuator.*\"";
+        String succeeded = own + "," + status + "!~\"5..\"}";
+        return new HttpMetrics(
+                Selector.parse(count + own + "}"),
+                Selector.parse(count + own + "," + status + "=~\"5..\"}"),
+                Selector.parse(count + succeeded),
+                Selector.parse(sum + succeeded));
+    }
+
+    /** Returns the first convention that the application uses. */
+    static Optional<HttpMetrics> find(SentMetrics sent) {
+        return CONVENTIONS.stream()
+                .filter(each -> sent.findProblem(each.failed).isEmpty())
+                .findFirst();
+    }
+
+    /** Returns the series that the guards may read, in any convention. */
+    public static List<Selector> selectors() {
+        return CONVENTIONS.stream()
+                .flatMap(each -> Stream.of(each.all, each.seconds))
+                .toList();
+    }
+
+    /** Returns the counting guard that a check of HTTP errors stands for. Returns any other guard as it is. */
+    static GuardSpec resolve(GuardSpec guard, SentMetrics sent) {
+        if (!(guard instanceof GuardSpec.Http http) || http.aspect() != GuardSpec.Http.Aspect.ERRORS) return guard;
+        return find(sent)
+                .<GuardSpec>map(metrics -> new GuardSpec.Events(guard.guard(), metrics.failed, metrics.all, false))
+                .orElse(guard);
+    }
+
+    /** Returns the mean duration of the successful requests in the query's last step; NaN if there were none. */
+    double readMeanSeconds(SignalQuery query) {
+        long step = query.steps().millis();
+        double count = query.countObserved(succeeded, step);
+        return count > 0 ? query.sum(seconds, step).value() / count : Double.NaN;
+    }
+}

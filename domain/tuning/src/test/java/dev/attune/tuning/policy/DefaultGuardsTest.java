@@ -1,0 +1,163 @@
+package dev.attune.tuning.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.tuning.expression.Language;
+import dev.attune.tuning.signal.ComparisonSide;
+import dev.attune.tuning.signal.ConnectedInstances;
+import dev.attune.tuning.signal.Disturbances;
+import dev.attune.tuning.signal.Sample;
+import dev.attune.tuning.signal.SeriesId;
+import dev.attune.tuning.signal.SignalLimits;
+import dev.attune.tuning.signal.SignalStore;
+import dev.attune.tuning.statistic.Moments;
+import dev.attune.tuning.verdict.StageEvidence;
+import dev.attune.tuning.verdict.StageJudge;
+import dev.attune.tuning.verdict.StageVerdict;
+import dev.attune.tuning.verdict.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Releases under the default guards in virtual time: three unequal instances with random requests, one of them a canary. */
+class DefaultGuardsTest {
+    private static final List<GuardSpec> GUARDS = new PolicyReader(new Language()).guards("guards: [default]");
+    private static final long START = 1_700_000_400_000L;
+    private static final long STEP = 10_000;
+    private static final int STEPS_MAX = 60;
+
+    private enum Effect {
+        NONE,
+        ERRORS,
+        SLOWER,
+        HANGING
+    }
+
+    /** The first release of an application and a release under a new leader have no history. */
+    enum Situation {
+        WITH_HISTORY,
+        WITHOUT_HISTORY,
+        WITHOUT_BASELINE,
+        OPEN_TELEMETRY,
+        WITHOUT_BUCKETS
+    }
+
+    private record Ending(StageVerdict verdict, double seconds) {}
+
+    @ParameterizedTest
+    @EnumSource
+    void harmfulReleases_areRolledBack_mostWithinAMinute(Situation situation) {
+        Map.of(Effect.ERRORS, "errors", Effect.SLOWER, "latency", Effect.HANGING, "throughput")
+                .forEach((effect, guard) -> {
+                    List<Ending> endings = IntStream.range(0, 9)
+                            .mapToObj(seed -> new Fleet(situation, seed).release(effect))
+                            .toList();
+
+                    assertThat(endings)
+                            .as("%s, seeds 0 to 8", effect)
+                            .allMatch(each -> each.verdict.verdict().rollsBack()
+                                    && each.verdict.reason().startsWith(guard));
+                    if (effect != Effect.SLOWER || situation != Situation.WITHOUT_HISTORY)
+                        assertThat(Moments.median(endings.stream()
+                                        .mapToDouble(Ending::seconds)
+                                        .toArray()))
+                                .as("%s", effect)
+                                .isLessThan(60);
+                });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void harmlessReleases_pass(Situation situation) {
+        for (int seed = 0; seed < 50; seed++) {
+            StageVerdict verdict = new Fleet(situation, seed).release(Effect.NONE).verdict;
+
+            assertThat(verdict.verdict()).as("seed %d: %s", seed, verdict).isEqualTo(Verdict.OK);
+            assertThat(verdict.tiles()).hasSize(3);
+        }
+    }
+
+    private static final class Fleet {
+        private final SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
+        private final TreeMap<String, ComparisonSide> sides = new TreeMap<>();
+        private final Map<String, Double> speeds = new TreeMap<>();
+        private final Situation situation;
+        private final Random random;
+
+        Fleet(Situation situation, long seed) {
+            this.situation = situation;
+            this.random = new Random(new SplittableRandom(seed).nextLong());
+            store.want(HttpMetrics.selectors(), List.of());
+            for (String id : List.of("a", "b", "c")) {
+                sides.put(
+                        id,
+                        id.equals("a") || situation == Situation.WITHOUT_BASELINE
+                                ? ComparisonSide.CANARY
+                                : ComparisonSide.BASELINE);
+                speeds.put(id, 0.95 + 0.1 * random.nextDouble());
+            }
+        }
+
+        Ending release(Effect effect) {
+            long changed = START - STEP / 2;
+            if (situation != Situation.WITHOUT_HISTORY)
+                for (long at = START - 20 * STEP; at < START; at += STEP) report(at, Effect.NONE);
+            ConnectedInstances fleet = new ConnectedInstances(sides);
+            int canaries = fleet.on(ComparisonSide.CANARY).size();
+            for (long now = START; ; now += STEP) {
+                report(now, effect);
+                StageEvidence stage = new StageEvidence(
+                        List.of(), new StageEvidence.Canaries(canaries, canaries, 0, 0), List.of(), now - changed, "");
+                StageVerdict verdict = new StageAnalysis(
+                                store, fleet, new StageReadings.Change(changed, changed), Disturbances.NONE, now)
+                        .judge(new StageJudge(0.01, 60_000, 12), GUARDS, stage, Map.of());
+                if (verdict.verdict() != Verdict.INCONCLUSIVE || now == START + STEPS_MAX * STEP)
+                    return new Ending(verdict, (now - changed) / 1_000.0);
+            }
+        }
+
+        private void report(long at, Effect onCanaries) {
+            speeds.forEach((id, speed) -> {
+                Effect effect = sides.get(id) == ComparisonSide.CANARY ? onCanaries : Effect.NONE;
+                long requests = effect == Effect.HANGING
+                        ? 0
+                        : random.doubles(500).filter(each -> each < 0.1).count();
+                long failed = random.doubles(requests)
+                        .filter(each -> each < (effect == Effect.ERRORS ? 0.2 : 0.002))
+                        .count();
+                double seconds = 0.2
+                        * speed
+                        * (effect == Effect.SLOWER ? 1.5 : 1)
+                        * StrictMath.exp(0.05 * random.nextGaussian());
+                offer(id, at, "/orders", "200", requests - failed, seconds);
+                offer(id, at, "/actuator/health", "200", 20, 0.001);
+                if (failed > 0) offer(id, at, "/orders", "500", failed, seconds);
+            });
+        }
+
+        private void offer(String id, long at, String route, String status, long count, double seconds) {
+            boolean spring = situation != Situation.OPEN_TELEMETRY;
+            String metric = spring ? "http_server_requests_seconds" : "http_server_request_duration_seconds";
+            TreeMap<String, String> labels = new TreeMap<>(
+                    spring
+                            ? Map.of("uri", route, "status", status)
+                            : Map.of("http_route", route, "http_response_status_code", status));
+            List<Sample> samples = situation == Situation.WITHOUT_BUCKETS
+                    ? List.of(
+                            new Sample.Increase(new SeriesId(metric + "_count", id, labels), at, (double) count),
+                            new Sample.Increase(new SeriesId(metric + "_sum", id, labels), at, count * seconds))
+                    : List.of(new Sample.Distribution(
+                            new SeriesId(metric, id, labels),
+                            at,
+                            new double[] {seconds},
+                            new double[] {(double) count},
+                            false));
+            samples.forEach(each -> store.offer("orders", each, at));
+        }
+    }
+}

@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the process is up, whether it serves, its metrics and its OpenAPI document, and a page for whoever opens the
@@ -49,6 +50,8 @@ public final class HealthRoutes implements Routes {
 
     private final Supplier<Optional<String>> notReady;
     private final Supplier<CompletableFuture<String>> metrics;
+    /** Null until the first request for the OpenAPI document. */
+    private @Nullable CompletableFuture<Bytes> document;
 
     /**
      * @param notReady empty when the node serves linearizable reads, else the reason in one short line
@@ -76,7 +79,7 @@ public final class HealthRoutes implements Routes {
         table.add(Route.get("/metrics", Permission.MONITOR, "metrics", this::metrics)
                 .returns(200, "text/plain")
                 .summary("Metrics in the Prometheus text format"));
-        // Resolved at each call: routes may be mounted after this one.
+        // Built on first use: routes may be mounted after this one.
         table.add(Route.get("/openapi.json", Permission.PUBLIC, "openapi", request -> openapi(table))
                 .returns(200, "application/json")
                 .summary("This document"));
@@ -113,8 +116,9 @@ public final class HealthRoutes implements Routes {
         }
     }
 
-    private static CompletableFuture<Reply> openapi(RouteTable table) {
-        return Reply.bytes(200, "application/json", Json.write(OpenApi.document(table)))
-                .now();
+    private synchronized CompletableFuture<Reply> openapi(RouteTable table) {
+        if (document == null)
+            document = CompletableFuture.supplyAsync(() -> Json.write(OpenApi.document(table.routes())));
+        return document.thenApply(json -> Reply.bytes(200, "application/json", json));
     }
 }

@@ -1,79 +1,135 @@
 package dev.attune.server.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
+import dev.attune.api.problem.Problem;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Json;
 import dev.attune.http.Route;
-import dev.attune.http.RouteTable;
+import dev.attune.http.RouteContract;
+import dev.attune.http.RouteContract.Content;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 
-/** The OpenAPI 3.1 document, made from the route table itself, so that it cannot name what does not exist. */
+/** Builds the OpenAPI 3.1 document from the declarations of the routes. */
 public final class OpenApi {
+    private static final Content PROBLEM = new Content("application/problem+json", Problem.class);
+
+    private final RecordSchemas schemas = new RecordSchemas();
+
     private OpenApi() {}
 
-    /** The document of every route in the table. */
-    public static ObjectNode document(RouteTable table) {
+    /** Returns the document. It inspects every record, so it must not run on an event loop. */
+    public static ObjectNode document(Collection<Route> routes) {
+        return new OpenApi().build(routes);
+    }
+
+    /** Returns the path as OpenAPI writes it: a parameter that takes the rest of the path looks like any other. */
+    public static String template(Route route) {
+        return route.path().replace("*}", "}");
+    }
+
+    private ObjectNode build(Collection<Route> routes) {
         ObjectNode document = Json.object().put("openapi", "3.1.0");
         document.putObject("info").put("title", "Attune").put("version", "v1");
         ObjectNode paths = document.putObject("paths");
-        for (Route route : table.routes()) {
-            ObjectNode operation = paths.withObjectProperty(template(route))
-                    .putObject(route.method().toLowerCase(Locale.ROOT));
-            describe(operation, route);
-        }
+        for (Route route : routes)
+            describe(
+                    paths.withObjectProperty(template(route))
+                            .putObject(route.method().toLowerCase(Locale.ROOT)),
+                    route);
         ObjectNode components = document.putObject("components");
         components
                 .putObject("securitySchemes")
                 .putObject("token")
                 .put("type", "http")
                 .put("scheme", "bearer");
-        problemSchema(components.putObject("schemas").putObject("Problem"));
+        ObjectNode problem =
+                components.putObject("responses").putObject("Problem").put("description", "The request failed.");
+        addHeaders(problem, List.of(ApiHeader.RETRY_AFTER, ApiHeader.WWW_AUTHENTICATE));
+        addContent(problem, PROBLEM);
+        components.set("schemas", schemas.collect());
         return document;
     }
 
-    /** The path as OpenAPI writes it: a parameter that takes the rest of the path looks like any other. */
-    public static String template(Route route) {
-        return route.path().replace("*}", "}");
-    }
-
-    private static void describe(ObjectNode operation, Route route) {
+    private void describe(ObjectNode operation, Route route) {
         operation.put("operationId", route.operationId());
         if (!route.summary().isEmpty()) operation.put("summary", route.summary());
         operation.put("x-attune-permission", route.permission().name().toLowerCase(Locale.ROOT));
         ArrayNode security = operation.putArray("security");
         if (route.permission() != Permission.PUBLIC) security.addObject().putArray("token");
+        List<ApiHeader> headers = new ArrayList<>(route.contract().headers());
+        // The listener evaluates these conditions for every read that has an ETag.
+        boolean conditional = route.method().equals("GET") && headers.contains(ApiHeader.ETAG);
+        if (conditional) headers.addAll(List.of(ApiHeader.IF_MATCH, ApiHeader.IF_NONE_MATCH));
         ArrayNode parameters = operation.putArray("parameters");
         for (String name : route.pathParameterNames())
-            parameter(parameters, name, "path").put("required", true);
-        route.query()
-                .forEach((name, about) -> parameter(parameters, name, "query").put("description", about));
-        if (route.bodyBytesMax() > 0)
-            operation
-                    .putObject("requestBody")
-                    .put("description", "at most " + route.bodyBytesMax() + " bytes")
-                    .putObject("content")
-                    .putObject("*/*");
+            addParameter(parameters, name, "path").put("required", true);
+        route.query().forEach((name, about) -> addParameter(parameters, name, "query")
+                .put("description", about));
+        headers.stream().filter(ApiHeader::inRequest).distinct().forEach(each -> addParameter(
+                        parameters, each.fieldName(), "header")
+                .put("description", each.description()));
+        for (Content content : route.contract().requests())
+            addContent(
+                    operation
+                            .withObjectProperty("requestBody")
+                            .put("description", "at most " + route.bodyBytesMax() + " bytes"),
+                    content);
         ObjectNode responses = operation.putObject("responses");
-        responses.putObject("2XX").put("description", "done");
-        ObjectNode problem = responses.putObject("default").put("description", "a problem document");
-        problem.putObject("content")
-                .putObject("application/problem+json")
-                .putObject("schema")
-                .put("$ref", "#/components/schemas/Problem");
+        for (RouteContract.Response each : route.contract().responses()) {
+            ObjectNode response = addResponse(responses, each.status(), headers);
+            if (each.content() != null) addContent(response, each.content());
+        }
+        if (conditional) addResponse(responses, 304, headers);
+        responses.putObject("default").put("$ref", "#/components/responses/Problem");
     }
 
-    private static ObjectNode parameter(ArrayNode parameters, String name, String in) {
+    private static ObjectNode addParameter(ArrayNode parameters, String name, String in) {
         ObjectNode parameter = parameters.addObject().put("name", name).put("in", in);
         parameter.putObject("schema").put("type", "string");
         return parameter;
     }
 
-    private static void problemSchema(ObjectNode schema) {
-        schema.put("type", "object");
-        ObjectNode properties = schema.putObject("properties");
-        for (String name : new String[] {"type", "title", "detail", "code", "next", "retry"})
-            properties.putObject(name).put("type", "string");
-        properties.putObject("status").put("type", "integer");
+    private static ObjectNode addResponse(ObjectNode responses, int status, List<ApiHeader> headers) {
+        ObjectNode response = responses
+                .withObjectProperty(Integer.toString(status))
+                .put("description", HttpResponseStatus.valueOf(status).reasonPhrase());
+        addHeaders(response, headers);
+        return response;
+    }
+
+    private static void addHeaders(ObjectNode response, List<ApiHeader> headers) {
+        for (ApiHeader each : headers)
+            if (!each.inRequest())
+                response.withObjectProperty("headers")
+                        .putObject(each.fieldName())
+                        .put("description", each.description())
+                        .putObject("schema")
+                        .put("type", "string");
+    }
+
+    /** Adds a representation. Several records for one media type are alternatives, such as the events of a stream. */
+    private void addContent(ObjectNode body, Content content) {
+        ObjectNode media = body.withObjectProperty("content").withObjectProperty(content.mediaType());
+        JsonNode earlier = media.get("schema");
+        ObjectNode schema = toSchema(content);
+        if (earlier == null) media.set("schema", schema);
+        else if (earlier.has("anyOf")) earlier.withArrayProperty("anyOf").add(schema);
+        else media.putObject("schema").putArray("anyOf").add(earlier).add(schema);
+    }
+
+    private ObjectNode toSchema(Content content) {
+        if (content.type() != null) return schemas.refer(content.type());
+        if (content.mediaType().equals(PROBLEM.mediaType())) return schemas.refer(Problem.class);
+        if (content.mediaType().equals("application/json"))
+            return Json.object().put("type", "object").put("additionalProperties", true);
+        ObjectNode schema = Json.object().put("type", "string");
+        return content.mediaType().startsWith("text/") ? schema : schema.put("format", "binary");
     }
 }

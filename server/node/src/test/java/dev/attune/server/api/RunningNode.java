@@ -14,11 +14,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /** A whole node on disk and loopback, with its administrator's token, for tests of the API. */
 public final class RunningNode implements AutoCloseable {
+    /** By the operation ids of a node, because a validator is slow to build. */
+    private static final Map<List<String>, ResponseValidator> VALIDATORS = new ConcurrentHashMap<>();
+
     private final AttuneNode node;
     private final HttpClient client = HttpClient.newHttpClient();
     private final String administrator;
@@ -65,7 +70,12 @@ public final class RunningNode implements AutoCloseable {
         return Json.tree(dev.attune.model.Bytes.utf8(made.body())).get("token").asText();
     }
 
-    /** An empty token sends none. */
+    ResponseValidator validator() {
+        return VALIDATORS.computeIfAbsent(
+                routes().stream().map(Route::operationId).toList(), ids -> new ResponseValidator(routes()));
+    }
+
+    /** Sends a request and checks the response against the OpenAPI document. An empty token sends none. */
     public HttpResponse<String> call(String method, String path, String token, String body, String... headers)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.apiPort() + path))
@@ -77,7 +87,9 @@ public final class RunningNode implements AutoCloseable {
                                 : HttpRequest.BodyPublishers.ofString(body));
         if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
         if (headers.length > 0) request.headers(headers);
-        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        validator().validate(response);
+        return response;
     }
 
     /** The status alone, without waiting for the body, which may be a stream that never ends. */

@@ -1,0 +1,1593 @@
+// Generated from /openapi.json by GeneratedClientIT. Do not edit.
+export type paths = Record<string, never>;
+export type webhooks = Record<string, never>;
+export interface components {
+    schemas: {
+        AddMemberRequest: {
+            /** @description Required. */
+            id?: string;
+            /** @description Required: host:port. */
+            peerAddress?: string;
+            apiAddress?: string;
+            witness?: boolean;
+        };
+        ApplicationList: {
+            /** Format: int64 */
+            revision: number;
+            applications: string[];
+        };
+        AuditPage: {
+            records: components["schemas"]["AuditPageEntry"][];
+            /**
+             * Format: int64
+             * @description The start of the next page; null on the last page.
+             */
+            before?: number | null;
+        };
+        AuditPageEntry: {
+            /** Format: int64 */
+            number: number;
+            /** Format: int64 */
+            revision: number;
+            time: string;
+            who: string;
+            action: string;
+            target: string;
+            detail: string;
+            hash: string;
+        };
+        AuditSettingsRequest: {
+            keys?: boolean;
+            /** Format: int64 */
+            keepRecords?: number;
+            secretReads?: boolean;
+        };
+        AuditSettingsResponse: {
+            /** @description Whether writes to raw keys and leases are recorded. */
+            keys: boolean;
+            /** Format: int64 */
+            keepRecords: number;
+            secretReads: boolean;
+        };
+        AuditVerification: {
+            intact: boolean;
+            /** Format: int64 */
+            records: number;
+            /** @description The hash of the last record. */
+            head: string;
+            problem: string;
+        };
+        BrowserSessionInfo: {
+            expires?: string;
+            name?: string;
+            open: boolean;
+        };
+        BrowserSessionRequest: {
+            code?: string;
+        };
+        CallerInfo: {
+            name: string;
+            tokenId: string;
+            role?: string;
+            expires?: string;
+            keys?: components["schemas"]["KeyGrantInfo"][];
+            grants: components["schemas"]["GrantInfo"][];
+        };
+        CancelledEvent: {
+            code: string;
+            detail: string;
+            /** Format: int64 */
+            compactedRevision?: number;
+        };
+        ChangeInfo: {
+            id: string;
+            state: string;
+            author: string;
+            message: string;
+            created: string;
+            approvers: string[];
+            due?: string;
+            note?: string;
+            edits: components["schemas"]["ChangeInfoEdit"][];
+            /** @description Present when one change is read. */
+            digest?: string;
+        };
+        ChangeInfoEdit: {
+            application: string;
+            cluster: string;
+            file: string;
+            delete: boolean;
+            /** Format: int64 */
+            base: number;
+            /** Format: int64 */
+            release?: number;
+            /** @description Present when one change is read. */
+            text?: string;
+        };
+        ChangeList: {
+            changes: components["schemas"]["ChangeInfo"][];
+            /** @description The start of the next page; null on the last page. */
+            before?: string | null;
+        };
+        ChangeRequest: {
+            message?: string;
+            edits?: components["schemas"]["ChangeRequestEdit"][];
+        };
+        ChangeRequestEdit: {
+            application?: string;
+            cluster?: string;
+            file?: string;
+            /**
+             * Format: int64
+             * @description The release that was edited; 0 for a new file.
+             */
+            base?: number;
+            /** @description Without text and base64, the file is deleted. */
+            text?: string;
+            base64?: string;
+        };
+        ChannelListResponse: {
+            channels: components["schemas"]["ChannelResponse"][];
+        };
+        ChannelRequest: {
+            type?: string;
+            url?: string;
+            signingKey?: string;
+            events?: string[];
+            applications?: string[];
+        };
+        ChannelResponse: {
+            name: string;
+            type: string;
+            /** @description The origin of the channel's URL. */
+            destination: string;
+            /** @description Whether an administrator has listed the destination. */
+            permitted: boolean;
+            signed: boolean;
+            events: string[];
+            /** @description Empty for all. */
+            applications: string[];
+        };
+        CheckResponse: {
+            /** Format: int64 */
+            current: number;
+            /** Format: int32 */
+            approvals: number;
+            keys: components["schemas"]["DiffResponseKey"][];
+            /** @description The changed keys that somebody else changed since the base. */
+            overwrites: components["schemas"]["DiffResponseKey"][];
+            unresolved: string[];
+            freeze?: components["schemas"]["CheckResponseFreeze"];
+            policy?: components["schemas"]["CheckResponsePolicy"];
+            /**
+             * Format: int64
+             * @description The rollout that is changing the file.
+             */
+            rollout?: number;
+            /** Format: int32 */
+            instances: number;
+            valid: boolean;
+            problem?: components["schemas"]["CheckResponseViolation"];
+        };
+        CheckResponseFreeze: {
+            until: string;
+            reason: string;
+        };
+        CheckResponsePolicy: {
+            name: string;
+            key: string;
+            stages: components["schemas"]["CheckResponseStage"][];
+        };
+        CheckResponseStage: {
+            /** Format: int32 */
+            count?: number;
+            /** Format: double */
+            percent?: number;
+        };
+        CheckResponseViolation: {
+            detail: string;
+            /** Format: int32 */
+            line?: number;
+            /** Format: int32 */
+            column?: number;
+        };
+        ClusterInfo: {
+            clusterId: string;
+            networkId: string;
+            self: string;
+            role: string;
+            leader?: string | null;
+            members: components["schemas"]["MemberInfo"][];
+            alarms: string[];
+            /** Format: int64 */
+            term: number;
+            /** Format: int64 */
+            revision: number;
+            /** Format: int64 */
+            firstIndex: number;
+            /** Format: int64 */
+            lastIndex: number;
+            /** Format: int64 */
+            committedIndex: number;
+            /** Format: int64 */
+            appliedIndex: number;
+            stateHash: string;
+        };
+        CompactRequest: {
+            /** Format: int64 */
+            revision: number;
+        };
+        CompactResponse: {
+            /** Format: int64 */
+            compactedBefore: number;
+        };
+        ConfigEvent: {
+            /** Format: int64 */
+            revision: number;
+            complete: boolean;
+            files: components["schemas"]["ConfigEventEntry"][];
+            removed: string[];
+        };
+        ConfigEventEntry: {
+            file: string;
+            cluster: string;
+            /** Format: int64 */
+            release: number;
+            /** Format: int64 */
+            revision: number;
+            sha256: string;
+            text?: string;
+            maskedText?: string;
+            keys?: {
+                [key: string]: string;
+            };
+            maskedKeys?: {
+                [key: string]: string;
+            };
+        };
+        CreatedToken: {
+            /** @description The secret, which is returned only once. */
+            token: string;
+            id: string;
+            name: string;
+            role: string;
+            created: string;
+            expires?: string;
+            keys?: components["schemas"]["KeyGrantInfo"][];
+            grants?: components["schemas"]["GrantInfo"][];
+            groups?: string[];
+        };
+        DeliveryListResponse: {
+            deliveries: components["schemas"]["DeliveryResponse"][];
+        };
+        DeliveryResponse: {
+            id: string;
+            time: string;
+            /** @description Empty for the webhook of a rollout. */
+            channel: string;
+            destination: string;
+            event: string;
+            summary: string;
+            /** @description pending, delivered or failed */
+            state: string;
+            /** Format: int32 */
+            attempts: number;
+            /** @description The cause of the last failed attempt; empty after a delivery. */
+            error: string;
+            /** @description Null unless a retry is scheduled. */
+            nextAttempt?: string | null;
+        };
+        Destinations: {
+            destinations?: string[];
+        };
+        DiffResponse: {
+            /** Format: int64 */
+            from: number;
+            /** Format: int64 */
+            to: number;
+            lines: components["schemas"]["DiffResponseLine"][];
+            keys: components["schemas"]["DiffResponseKey"][];
+            keysLeftOut?: boolean;
+        };
+        DiffResponseKey: {
+            key: string;
+            before?: string;
+            after?: string;
+        };
+        DiffResponseLine: {
+            kind: string;
+            /** Format: int32 */
+            before?: number;
+            /** Format: int32 */
+            after?: number;
+            text: string;
+        };
+        DirectiveEvent: {
+            kind: string;
+            /** Format: int64 */
+            rollout: number;
+            /** Format: int64 */
+            step: number;
+            /** @description With PREPARE, the change to check. */
+            update?: null | components["schemas"]["ConfigEvent"];
+        };
+        EffectiveResponse: {
+            /** Format: int64 */
+            revision: number;
+            files: components["schemas"]["EffectiveResponseEntry"][];
+        };
+        EffectiveResponseEntry: {
+            file: string;
+            cluster: string;
+            /** Format: int64 */
+            release: number;
+            gray: boolean;
+            sha256: string;
+            keys: components["schemas"]["EffectiveResponseKey"][];
+        };
+        EffectiveResponseKey: {
+            key: string;
+            value?: string;
+            maskedValue?: string;
+            layer: string;
+            declared?: string;
+            tunedBy?: string;
+            unresolved?: string[];
+        };
+        EndEvent: {
+            code: string;
+            message: string;
+        };
+        EnvironmentList: {
+            /** Format: int64 */
+            revision: number;
+            environments: string[];
+        };
+        EnvironmentSettingsRequest: {
+            /** Format: int32 */
+            approvals?: number;
+            freezes?: components["schemas"]["EnvironmentSettingsRequestFreeze"][];
+            /** Format: int32 */
+            keepReleases?: number;
+            /** Format: int32 */
+            keepDays?: number;
+            tuning?: components["schemas"]["EnvironmentSettingsRequestTuning"];
+        };
+        EnvironmentSettingsRequestFreeze: {
+            from?: string;
+            to?: string;
+            reason?: string;
+        };
+        EnvironmentSettingsRequestTuning: {
+            /** Format: int32 */
+            changesPerHour?: number;
+            /** Format: int32 */
+            applicationChangesPerHour?: number;
+            /** Format: int32 */
+            changesInProgress?: number;
+        };
+        EnvironmentSettingsResponse: {
+            /** Format: int32 */
+            approvals: number;
+            freezes: components["schemas"]["EnvironmentSettingsResponseFreeze"][];
+            /** Format: int32 */
+            keepReleases: number;
+            /** Format: int32 */
+            keepDays: number;
+            /** @description Absent while all budgets have their defaults. */
+            tuning?: components["schemas"]["EnvironmentSettingsResponseTuning"];
+        };
+        EnvironmentSettingsResponseFreeze: {
+            from: string;
+            to: string;
+            reason: string;
+        };
+        EnvironmentSettingsResponseTuning: {
+            /** Format: int32 */
+            changesPerHour: number;
+            /** Format: int32 */
+            applicationChangesPerHour: number;
+            /** Format: int32 */
+            changesInProgress: number;
+        };
+        FileList: {
+            /** Format: int64 */
+            revision: number;
+            files: components["schemas"]["FileListEntry"][];
+        };
+        FileListEntry: {
+            /** Format: int64 */
+            release: number;
+            /** Format: int64 */
+            revision: number;
+            author: string;
+            time: string;
+            sha256: string;
+            environment: string;
+            application: string;
+            cluster: string;
+            file: string;
+        };
+        FileNamePage: {
+            /** Format: int64 */
+            revision: number;
+            files: components["schemas"]["FileNamePageEntry"][];
+            /** @description The start of the next page; null on the last page. */
+            after?: string | null;
+        };
+        FileNamePageEntry: {
+            application: string;
+            cluster: string;
+            file: string;
+            /** Format: int64 */
+            release: number;
+        };
+        FileResponse: {
+            current: boolean;
+            /** @description Absent in the response of an older node. */
+            format?: string;
+            /** @description Absent with brief=true. */
+            text?: string;
+            /** @description The content of a binary file, whose text is empty. */
+            base64?: string;
+            /** @description Absent if the format has no keys. */
+            keys?: {
+                [key: string]: string;
+            };
+            /** @description The keys whose secrets the caller may not read. */
+            maskedKeys?: {
+                [key: string]: string;
+            };
+            /** @description With secrets=mask, the keys that contain a secret. */
+            secretKeys?: string[];
+            environment: string;
+            application: string;
+            cluster: string;
+            file: string;
+            /** Format: int64 */
+            release: number;
+            kind: string;
+            author: string;
+            message: string;
+            time: string;
+            /** Format: int64 */
+            revision: number;
+            /**
+             * Format: int64
+             * @description Null for the first release.
+             */
+            parent?: number | null;
+            sha256: string;
+            md5: string;
+            /** Format: int32 */
+            size: number;
+        };
+        FileSettingsRequest: {
+            public?: boolean;
+            owner?: string;
+            tags?: string[];
+            schema?: string;
+            format?: string;
+            environmentKeys?: string[];
+        };
+        FileSettingsResponse: {
+            public: boolean;
+            owner: string;
+            tags: string[];
+            schema: string;
+            /** @description Absent if the suffix selects the format. */
+            format?: string;
+            /** @description Patterns of the keys that a promotion leaves alone. */
+            environmentKeys?: string[];
+        };
+        GrantInfo: {
+            environment: string;
+            application: string;
+            file: string;
+            verbs: string[];
+        };
+        GrantRequest: {
+            environment?: string;
+            application?: string;
+            file?: string;
+            verbs?: string[];
+        };
+        GrantedLease: {
+            id: string;
+            /** Format: int64 */
+            ttlMillis: number;
+        };
+        GrayRuleList: {
+            /** Format: int64 */
+            stable: number;
+            rules: components["schemas"]["GrayRuleListEntry"][];
+        };
+        GrayRuleListEntry: {
+            name: string;
+            /** Format: int64 */
+            release: number;
+            applications: string[];
+            addresses: string[];
+            labels: {
+                [key: string]: string;
+            };
+            /** Format: double */
+            percent: number;
+        };
+        GrayRuleRequest: {
+            /** @description If absent, only the audience changes. */
+            text?: string;
+            applications?: string[];
+            /** @description IP addresses or networks, such as 10.0.0.0/8. */
+            addresses?: string[];
+            labels?: {
+                [key: string]: string;
+            };
+            /** Format: double */
+            percent?: number;
+            /** Format: int32 */
+            position?: number;
+        };
+        GroupList: {
+            groups: components["schemas"]["GroupListEntry"][];
+        };
+        GroupListEntry: {
+            name: string;
+            keys?: components["schemas"]["KeyGrantInfo"][];
+            grants: components["schemas"]["GrantInfo"][];
+        };
+        GroupRequest: {
+            grants?: components["schemas"]["GrantRequest"][];
+            keys?: components["schemas"]["KeyGrantRequest"][];
+        };
+        HistorySettingsRequest: {
+            /** Format: int64 */
+            keepMinutes?: number;
+            /** Format: int64 */
+            keepRevisions?: number;
+        };
+        HistorySettingsResponse: {
+            /** Format: int64 */
+            keepMinutes: number;
+            /** Format: int64 */
+            keepRevisions: number;
+        };
+        ImpactResponse: {
+            instances: components["schemas"]["InstanceInfo"][];
+            /** Format: int32 */
+            count: number;
+        };
+        ImportCheckRequest: {
+            /** @description The environment that the files were exported from; this one if absent. */
+            from?: string;
+            files?: components["schemas"]["ImportCheckRequestEntry"][];
+        };
+        ImportCheckRequestEntry: {
+            application?: string;
+            cluster?: string;
+            file?: string;
+            base64?: string;
+        };
+        ImportCheckResponse: {
+            files: components["schemas"]["ImportCheckResponseEntry"][];
+        };
+        ImportCheckResponseEntry: {
+            application: string;
+            cluster: string;
+            file: string;
+            /**
+             * Format: int64
+             * @description The current release; 0 for a new file.
+             */
+            base: number;
+            /** @description The content, if its secrets were encrypted again or tuned values were kept. */
+            base64?: string;
+            /** @description new, changed, same or refused */
+            state: string;
+            problem?: string;
+            tuned?: components["schemas"]["TunedValue"][];
+            settings: components["schemas"]["FileSettingsResponse"];
+        };
+        InstanceInfo: {
+            id: string;
+            application: string;
+            cluster: string;
+            dataCentre: string;
+            ip: string;
+            node: string;
+            /** @description Whether it only listens and reports nothing. */
+            follower: boolean;
+            connected: string;
+            labels: {
+                [key: string]: string;
+            };
+        };
+        InstanceList: {
+            instances: components["schemas"]["InstanceStatus"][];
+        };
+        InstanceSearchResponse: {
+            /** Format: int32 */
+            count: number;
+            counts: components["schemas"]["InstanceSearchResponseCount"][];
+            instances: components["schemas"]["InstanceStatus"][];
+            /** @description The start of the next page; null on the last page. */
+            after?: string | null;
+        };
+        InstanceSearchResponseCount: {
+            application: string;
+            file: string;
+            /** Format: int64 */
+            release: number;
+            state: string;
+            /** Format: int32 */
+            instances: number;
+        };
+        InstanceStatus: {
+            files: components["schemas"]["InstanceStatusFileState"][];
+            id: string;
+            application: string;
+            cluster: string;
+            dataCentre: string;
+            ip: string;
+            node: string;
+            /** @description Whether it only listens and reports nothing. */
+            follower: boolean;
+            connected: string;
+            labels: {
+                [key: string]: string;
+            };
+        };
+        InstanceStatusFileState: {
+            file: string;
+            /** Format: int64 */
+            offered?: number;
+            /** Format: int64 */
+            release: number;
+            /** @description offered, applied or rejected */
+            state: string;
+            reason?: string;
+            /**
+             * Format: int64
+             * @description The release in use instead of a rejected one.
+             */
+            running?: number;
+            /** @description Absent if the instance reports no key statuses. */
+            keys?: components["schemas"]["InstanceStatusKey"][];
+            /** Format: int32 */
+            keysOmitted?: number;
+        };
+        InstanceStatusKey: {
+            key: string;
+            /** @description live, restart_required, overridden, not_read, failed or unknown */
+            effect: string;
+            detail: string;
+        };
+        KeyGrantInfo: {
+            prefix: string;
+            write: boolean;
+        };
+        KeyGrantRequest: {
+            /** @description Required; empty for all keys. */
+            prefix?: string;
+            write?: boolean;
+        };
+        KvChangeEvent: {
+            /** Format: int64 */
+            revision: number;
+            events: components["schemas"]["KvChangeEventEntry"][];
+        };
+        KvChangeEventEntry: {
+            /** @description put or delete */
+            type: string;
+            previous?: components["schemas"]["KvEntry"];
+            key?: string;
+            keyBase64?: string;
+            value?: string;
+            valueBase64?: string;
+            /** Format: int64 */
+            createRevision: number;
+            /** Format: int64 */
+            modRevision: number;
+            /** Format: int64 */
+            version: number;
+            leaseId: string;
+        };
+        KvDeleteResponse: {
+            /** Format: int64 */
+            revision: number;
+            /** Format: int64 */
+            deleted: number;
+        };
+        KvEntry: {
+            key?: string;
+            keyBase64?: string;
+            value?: string;
+            valueBase64?: string;
+            /** Format: int64 */
+            createRevision: number;
+            /** Format: int64 */
+            modRevision: number;
+            /** Format: int64 */
+            version: number;
+            leaseId: string;
+        };
+        KvPutResponse: {
+            /** Format: int64 */
+            revision: number;
+        };
+        KvRange: {
+            keys: components["schemas"]["KvEntry"][];
+            more: boolean;
+            /** Format: int64 */
+            count: number;
+        };
+        KvRangeResponse: {
+            /** Format: int64 */
+            revision: number;
+            keys: components["schemas"]["KvEntry"][];
+            more: boolean;
+            /** Format: int64 */
+            count: number;
+        };
+        LeaseInfo: {
+            id: string;
+            /** Format: int64 */
+            ttlMillis: number;
+            /** Format: int64 */
+            remainingMillis: number;
+            keys: components["schemas"]["LeaseInfoKey"][];
+        };
+        LeaseInfoKey: {
+            key?: string;
+            keyBase64?: string;
+        };
+        LeaseList: {
+            leases: string[];
+        };
+        LeaseRenewal: {
+            /** Format: int64 */
+            ttlMillis: number;
+        };
+        LeaseRequest: {
+            /** Format: int64 */
+            ttlMillis: number;
+        };
+        LoginProvider: {
+            /** @description Absent if none is configured. */
+            provider?: string;
+        };
+        LoginRequest: {
+            redirectUri?: string;
+            code?: string;
+            verifier?: string;
+        };
+        LoginResponse: {
+            name: string;
+            role: string;
+            expires: string;
+            token: string;
+        };
+        LoginStart: {
+            url: string;
+            state: string;
+            verifier: string;
+        };
+        MemberInfo: {
+            id: string;
+            /** @description voter, learner or witness */
+            kind: string;
+            leader: boolean;
+            peerAddress?: string;
+            apiAddress?: string;
+        };
+        MemberList: {
+            members: components["schemas"]["MemberReport"][];
+        };
+        MemberReport: {
+            id: string;
+            /** @description voter, learner or witness */
+            kind: string;
+            leader: boolean;
+            peerAddress?: string;
+            apiAddress?: string;
+            /** Format: int64 */
+            behind?: number;
+            /** Format: int64 */
+            appliedIndex?: number;
+            /** Format: int64 */
+            revision?: number;
+            stateHash?: string;
+            /** Format: int64 */
+            diskFreeBytes?: number;
+            /** Format: int64 */
+            diskBytes?: number;
+            version?: string;
+            /** Format: int32 */
+            instances?: number;
+            clock?: string;
+            certificateExpires?: string;
+            /** @description Why the member does not serve. */
+            notReady?: string;
+            /** @description The fingerprints of its encryption keys. */
+            secretKeys?: string[];
+            /**
+             * Format: int32
+             * @description The hosts whose clients refuse this restored cluster.
+             */
+            refusingHosts?: number;
+            backups?: components["schemas"]["MemberReportBackups"];
+        };
+        MemberReportBackups: {
+            /** Format: int64 */
+            everyMillis: number;
+            newest?: string;
+            problem?: string;
+        };
+        Notice: {
+            /** @description file, change, rollout, instances, settings or decision */
+            what: string;
+            environment: string;
+            application?: string;
+            cluster?: string;
+            file?: string;
+            /** Format: int64 */
+            release?: number;
+            id?: string;
+            policy?: string;
+            /** Format: int64 */
+            number?: number;
+        };
+        NoticeEvent: {
+            /** Format: int64 */
+            revision: number;
+            notices: components["schemas"]["Notice"][];
+        };
+        OpenedSession: {
+            expires: string;
+        };
+        OutcomeResponse: {
+            /** Format: int64 */
+            release: number;
+            /** Format: int32 */
+            instances: number;
+            /** Format: int32 */
+            applied: number;
+            /** Format: int32 */
+            rejected: number;
+            reasons: string[];
+            /**
+             * Format: int32
+             * @description The instances that report no key statuses.
+             */
+            keysUnknown: number;
+            keys: components["schemas"]["OutcomeResponseKey"][];
+        };
+        OutcomeResponseKey: {
+            key: string;
+            effect: string;
+            /** Format: int32 */
+            instances: number;
+            detail: string;
+        };
+        OverviewResponse: {
+            /** @description healthy, alarms or no-leader */
+            cluster: string;
+            environments: components["schemas"]["OverviewResponseEnvironment"][];
+            rollouts: components["schemas"]["RolloutInfo"][];
+            changes: components["schemas"]["OverviewResponseOpenChange"][];
+            policies: unknown[];
+            rejections: components["schemas"]["OverviewResponseRejectedRelease"][];
+            latest: components["schemas"]["RolloutInfo"][];
+        };
+        OverviewResponseEnvironment: {
+            name: string;
+            /** Format: int32 */
+            approvals: number;
+            applications: string[];
+        };
+        OverviewResponseOpenChange: {
+            environment: string;
+            id: string;
+            state: string;
+            author: string;
+            message: string;
+            created: string;
+            approvers: string[];
+            due?: string;
+            note?: string;
+            edits: components["schemas"]["ChangeInfoEdit"][];
+            /** @description Present when one change is read. */
+            digest?: string;
+        };
+        OverviewResponseRejectedRelease: {
+            environment: string;
+            application: string;
+            file: string;
+            /** Format: int64 */
+            release: number;
+            /** Format: int32 */
+            instances: number;
+            reason: string;
+        };
+        ParticipantReport: {
+            files?: components["schemas"]["ParticipantReportFileState"][];
+            answer?: components["schemas"]["ParticipantReportVote"];
+        };
+        ParticipantReportFileState: {
+            file?: string;
+            /** Format: int64 */
+            release: number;
+            applied: boolean;
+            reason?: string;
+            keys?: components["schemas"]["ParticipantReportKey"][];
+        };
+        ParticipantReportKey: {
+            key?: string;
+            effect?: string;
+            detail?: string;
+        };
+        ParticipantReportVote: {
+            kind?: string;
+            /** Format: int64 */
+            rollout: number;
+            /** Format: int64 */
+            step: number;
+            reason?: string;
+        };
+        Problem: {
+            type: string;
+            title: string;
+            /** Format: int32 */
+            status: number;
+            detail: string;
+            /** @description The stable error code, such as NOT_FOUND. */
+            code: string;
+            /** @description What the caller should do next. */
+            next: string;
+            /** @description Whether the request may be retried. */
+            retry: string;
+        };
+        ProgressEvent: {
+            /** Format: int64 */
+            revision: number;
+        };
+        PublishResponse: {
+            /** @description False if the content was already current. */
+            created: boolean;
+            tuned?: components["schemas"]["TunedValue"][];
+            warning?: string;
+            /** @description References that have no value. */
+            unresolved?: string[];
+            /** Format: int64 */
+            release: number;
+            kind: string;
+            author: string;
+            message: string;
+            time: string;
+            /** Format: int64 */
+            revision: number;
+            /**
+             * Format: int64
+             * @description Null for the first release.
+             */
+            parent?: number | null;
+            sha256: string;
+            md5: string;
+            /** Format: int32 */
+            size: number;
+        };
+        PurgeResponse: {
+            /** Format: int64 */
+            revision: number;
+        };
+        ReleaseList: {
+            /** Format: int64 */
+            revision: number;
+            /**
+             * Format: int64
+             * @description Null if the file is deleted.
+             */
+            current?: number | null;
+            releases: components["schemas"]["ReleaseListEntry"][];
+            /**
+             * Format: int64
+             * @description The start of the next page; null on the last page.
+             */
+            before?: number | null;
+        };
+        ReleaseListEntry: {
+            gray: boolean;
+            /** @description Whether the release ever became current. */
+            outcome?: string;
+            /** @description The canary rule that serves this release. */
+            rule?: string;
+            /** Format: int64 */
+            release: number;
+            kind: string;
+            author: string;
+            message: string;
+            time: string;
+            /** Format: int64 */
+            revision: number;
+            /**
+             * Format: int64
+             * @description Null for the first release.
+             */
+            parent?: number | null;
+            sha256: string;
+            md5: string;
+            /** Format: int32 */
+            size: number;
+        };
+        RetentionResponse: {
+            /** Format: int32 */
+            removed: number;
+        };
+        RolloutInfo: {
+            /** Format: int64 */
+            number: number;
+            environment: string;
+            author: string;
+            message: string;
+            /** Format: int32 */
+            targets: number;
+            created: string;
+            /** @description The start of the current phase. */
+            moved: string;
+            change?: string;
+            phase: string;
+            /** Format: int64 */
+            step: number;
+            /** Format: int32 */
+            stage: number;
+            paused: boolean;
+            ended: boolean;
+            reason: string;
+            strategy: string;
+            /** Format: double */
+            quorumPercent?: number;
+            onInconclusive?: string;
+            stages?: components["schemas"]["RolloutInfoStage"][];
+            files: components["schemas"]["RolloutInfoMove"][];
+        };
+        RolloutInfoMove: {
+            application: string;
+            cluster: string;
+            file: string;
+            /** Format: int64 */
+            before: number;
+            /** Format: int64 */
+            after: number;
+        };
+        RolloutInfoStage: {
+            /** Format: int32 */
+            count?: number;
+            /** Format: double */
+            percent?: number;
+            /** Format: double */
+            seconds: number;
+            judged: boolean;
+        };
+        RolloutInstanceList: {
+            /** Format: int32 */
+            count: number;
+            instances: components["schemas"]["RolloutInstanceListTarget"][];
+            /** Format: int64 */
+            revision: number;
+            notAsked?: components["schemas"]["RolloutInstanceListBystander"][];
+        };
+        RolloutInstanceListBystander: {
+            application: string;
+            id: string;
+        };
+        RolloutInstanceListTarget: {
+            application: string;
+            id: string;
+            state: string;
+            reason: string;
+            notInEffect: string;
+            /** Format: int64 */
+            step: number;
+            time: string;
+        };
+        RolloutList: {
+            rollouts: components["schemas"]["RolloutInfo"][];
+        };
+        RolloutResponse: {
+            /** @description The number of instances in each state. Absent when a rollout is started without wait. */
+            states?: {
+                [key: string]: number;
+            };
+            notInEffect?: components["schemas"]["RolloutResponseNotInEffect"];
+            judged?: components["schemas"]["StageAssessment"][];
+            /** Format: int64 */
+            number: number;
+            environment: string;
+            author: string;
+            message: string;
+            /** Format: int32 */
+            targets: number;
+            created: string;
+            /** @description The start of the current phase. */
+            moved: string;
+            change?: string;
+            phase: string;
+            /** Format: int64 */
+            step: number;
+            /** Format: int32 */
+            stage: number;
+            paused: boolean;
+            ended: boolean;
+            reason: string;
+            strategy: string;
+            /** Format: double */
+            quorumPercent?: number;
+            onInconclusive?: string;
+            stages?: components["schemas"]["RolloutInfoStage"][];
+            files: components["schemas"]["RolloutInfoMove"][];
+        };
+        RolloutResponseNotInEffect: {
+            /** Format: int32 */
+            instances: number;
+            example: string;
+        };
+        RotationResponse: {
+            releases: components["schemas"]["RotationResponseEntry"][];
+            /** @description The changes that wait for approval. */
+            changes?: string[];
+        };
+        RotationResponseEntry: {
+            file: string;
+            /** Format: int64 */
+            release: number;
+        };
+        SavedChannelResponse: {
+            channel: components["schemas"]["ChannelResponse"];
+            /** @description Null unless the server generated a key for this request. */
+            signingKey?: string | null;
+        };
+        SearchResponse: {
+            hits: components["schemas"]["SearchResponseHit"][];
+            truncated: boolean;
+        };
+        SearchResponseHit: {
+            owner: string;
+            key?: string;
+            value?: string;
+            environment: string;
+            application: string;
+            cluster: string;
+            file: string;
+        };
+        SessionEvent: {
+            session: string;
+        };
+        SessionLink: {
+            expires: string;
+            code: string;
+        };
+        StageAssessment: {
+            /** Format: int64 */
+            step: number;
+            /** Format: int32 */
+            stage: number;
+            judgement: string;
+            reason: string;
+            at: string;
+            changed: string;
+            applications: components["schemas"]["StageAssessmentApplication"][];
+        };
+        StageAssessmentApplication: {
+            application: string;
+            verdict: string;
+            reason: string;
+            canaries: string[];
+            baseline: string[];
+            guards: components["schemas"]["StageAssessmentCheck"][];
+        };
+        StageAssessmentCheck: {
+            guard: string;
+            verdict: string;
+            /** Format: int32 */
+            points: number;
+            reason: string;
+            /** Format: double */
+            change?: number;
+            /** Format: double */
+            lower?: number;
+            /** Format: double */
+            upper?: number;
+            /** Format: double */
+            evidence?: number;
+            /** Format: double */
+            margin?: number;
+        };
+        StartRolloutRequest: {
+            message?: string;
+            files?: components["schemas"]["StartRolloutRequestEdit"][];
+            /** @description atomic, progressive, immediate or policy. The default is the rollout policy of a changed key, or else atomic. */
+            strategy?: string;
+            /** Format: int32 */
+            quorumPercent?: number;
+            seconds?: components["schemas"]["StartRolloutRequestDeadlines"];
+            stages?: components["schemas"]["StartRolloutRequestStage"][];
+            tolerance?: components["schemas"]["StartRolloutRequestTolerance"];
+            webhook?: string;
+            /** @description If another rollout changes a file: refuse (default), queue or override. */
+            taken?: string;
+            /** @description The metric checks of a progressive rollout, written as in a policy. */
+            guards?: string;
+        };
+        StartRolloutRequestDeadlines: {
+            /** Format: double */
+            prepare?: number;
+            /** Format: double */
+            stage?: number;
+            /** Format: double */
+            apply?: number;
+            /** Format: double */
+            undo?: number;
+            /** Format: double */
+            lost?: number;
+            /** Format: double */
+            verdict?: number;
+        };
+        StartRolloutRequestEdit: {
+            application?: string;
+            cluster?: string;
+            file?: string;
+            text?: string;
+            /** @description The keys to change. */
+            set?: {
+                [key: string]: string;
+            };
+            /**
+             * Format: int64
+             * @description The release to roll back to.
+             */
+            release?: number;
+            delete?: boolean;
+            /** Format: int64 */
+            base?: number;
+        };
+        StartRolloutRequestStage: {
+            /** Format: int32 */
+            count?: number;
+            /** Format: double */
+            percent?: number;
+            /** Format: double */
+            seconds?: number;
+            judged?: boolean;
+        };
+        StartRolloutRequestTolerance: {
+            /** Format: int32 */
+            lost?: number;
+            /** Format: int32 */
+            refused?: number;
+            /** @description hold (default) or revert */
+            inconclusive?: string;
+        };
+        TimelinePage: {
+            entries: components["schemas"]["TimelinePageEntry"][];
+            /** @description The start of the next page; null on the last page. */
+            before?: string | null;
+        };
+        TimelinePageEntry: {
+            time: string;
+            cluster: string;
+            file: string;
+            what: string;
+            by: string;
+            text: string;
+            /** Format: int64 */
+            release?: number;
+            outcome?: string;
+            keys: components["schemas"]["DiffResponseKey"][];
+            /** Format: int64 */
+            rollout?: number;
+            change?: string;
+            policy?: string;
+            /** Format: int64 */
+            decision?: number;
+        };
+        TokenInfo: {
+            id: string;
+            name: string;
+            role: string;
+            created: string;
+            expires?: string;
+            keys?: components["schemas"]["KeyGrantInfo"][];
+            grants?: components["schemas"]["GrantInfo"][];
+            groups?: string[];
+        };
+        TokenList: {
+            tokens: components["schemas"]["TokenInfo"][];
+        };
+        TokenRequest: {
+            /** @description Required. */
+            name?: string;
+            /** @description Required: reader, publisher, admin, scoped or monitor. */
+            role?: string;
+            /**
+             * Format: int64
+             * @description The token never expires if absent.
+             */
+            validSeconds?: number;
+            grants?: components["schemas"]["GrantRequest"][];
+            keys?: components["schemas"]["KeyGrantRequest"][];
+            groups?: string[];
+            /** @description The application whose Apollo clients sign with this token. */
+            apolloKey?: string;
+        };
+        TransferRequest: {
+            /** @description Required: the id of a member. */
+            to?: string;
+        };
+        TunedValue: {
+            key: string;
+            /** @description The value that people released. */
+            declared: string;
+            /** @description The value that the policy set. */
+            tuned: string;
+            policy: string;
+        };
+        TxnRequest: {
+            compare?: components["schemas"]["TxnRequestCondition"][];
+            then?: components["schemas"]["TxnRequestStep"][];
+            else?: components["schemas"]["TxnRequestStep"][];
+        };
+        TxnRequestCondition: {
+            key?: string;
+            keyBase64?: string;
+            /** @description modRevision (default), createRevision, version, value or leaseId */
+            target?: string;
+            /** @description = (default), !=, > or < */
+            relation?: string;
+            /** @description A string, or a whole number unless the target is value. */
+            expected?: unknown;
+            expectedBase64?: string;
+        };
+        TxnRequestDelete: {
+            key?: string;
+            keyBase64?: string;
+            prefix?: string;
+            prefixBase64?: string;
+            previous?: boolean;
+        };
+        TxnRequestGet: {
+            key?: string;
+            keyBase64?: string;
+            prefix?: string;
+            prefixBase64?: string;
+            /** Format: int64 */
+            limit?: number;
+            /** Format: int64 */
+            revision?: number;
+            keysOnly?: boolean;
+        };
+        TxnRequestPut: {
+            key?: string;
+            keyBase64?: string;
+            value?: string;
+            valueBase64?: string;
+            leaseId?: string;
+            previous?: boolean;
+            keepValue?: boolean;
+            keepLease?: boolean;
+        };
+        TxnRequestStep: {
+            put?: components["schemas"]["TxnRequestPut"];
+            delete?: components["schemas"]["TxnRequestDelete"];
+            get?: components["schemas"]["TxnRequestGet"];
+            txn?: components["schemas"]["TxnRequest"];
+        };
+        TxnResponse: {
+            succeeded: boolean;
+            results: components["schemas"]["TxnResponseResult"][];
+            /** Format: int64 */
+            revision: number;
+        };
+        TxnResponseDelete: {
+            /** Format: int64 */
+            deleted: number;
+            previous?: components["schemas"]["KvEntry"][];
+        };
+        TxnResponseNested: {
+            succeeded: boolean;
+            results: components["schemas"]["TxnResponseResult"][];
+        };
+        TxnResponsePut: {
+            previous?: components["schemas"]["KvEntry"];
+        };
+        TxnResponseResult: {
+            get?: components["schemas"]["KvRange"];
+            put?: components["schemas"]["TxnResponsePut"];
+            delete?: components["schemas"]["TxnResponseDelete"];
+            txn?: components["schemas"]["TxnResponseNested"];
+        };
+        UnusedKeyList: {
+            /**
+             * Format: int32
+             * @description The instances that report which keys they read.
+             */
+            instances: number;
+            keys: components["schemas"]["UnusedKeyListEntry"][];
+        };
+        UnusedKeyListEntry: {
+            file: string;
+            cluster: string;
+            key: string;
+        };
+    };
+    responses: never;
+    parameters: never;
+    requestBodies: never;
+    headers: never;
+    pathItems: never;
+}
+export type AddMemberRequest = components['schemas']['AddMemberRequest'];
+export type ApplicationList = components['schemas']['ApplicationList'];
+export type AuditPage = components['schemas']['AuditPage'];
+export type AuditPageEntry = components['schemas']['AuditPageEntry'];
+export type AuditSettingsRequest = components['schemas']['AuditSettingsRequest'];
+export type AuditSettingsResponse = components['schemas']['AuditSettingsResponse'];
+export type AuditVerification = components['schemas']['AuditVerification'];
+export type BrowserSessionInfo = components['schemas']['BrowserSessionInfo'];
+export type BrowserSessionRequest = components['schemas']['BrowserSessionRequest'];
+export type CallerInfo = components['schemas']['CallerInfo'];
+export type CancelledEvent = components['schemas']['CancelledEvent'];
+export type ChangeInfo = components['schemas']['ChangeInfo'];
+export type ChangeInfoEdit = components['schemas']['ChangeInfoEdit'];
+export type ChangeList = components['schemas']['ChangeList'];
+export type ChangeRequest = components['schemas']['ChangeRequest'];
+export type ChangeRequestEdit = components['schemas']['ChangeRequestEdit'];
+export type ChannelListResponse = components['schemas']['ChannelListResponse'];
+export type ChannelRequest = components['schemas']['ChannelRequest'];
+export type ChannelResponse = components['schemas']['ChannelResponse'];
+export type CheckResponse = components['schemas']['CheckResponse'];
+export type CheckResponseFreeze = components['schemas']['CheckResponseFreeze'];
+export type CheckResponsePolicy = components['schemas']['CheckResponsePolicy'];
+export type CheckResponseStage = components['schemas']['CheckResponseStage'];
+export type CheckResponseViolation = components['schemas']['CheckResponseViolation'];
+export type ClusterInfo = components['schemas']['ClusterInfo'];
+export type CompactRequest = components['schemas']['CompactRequest'];
+export type CompactResponse = components['schemas']['CompactResponse'];
+export type ConfigEvent = components['schemas']['ConfigEvent'];
+export type ConfigEventEntry = components['schemas']['ConfigEventEntry'];
+export type CreatedToken = components['schemas']['CreatedToken'];
+export type DeliveryListResponse = components['schemas']['DeliveryListResponse'];
+export type DeliveryResponse = components['schemas']['DeliveryResponse'];
+export type Destinations = components['schemas']['Destinations'];
+export type DiffResponse = components['schemas']['DiffResponse'];
+export type DiffResponseKey = components['schemas']['DiffResponseKey'];
+export type DiffResponseLine = components['schemas']['DiffResponseLine'];
+export type DirectiveEvent = components['schemas']['DirectiveEvent'];
+export type EffectiveResponse = components['schemas']['EffectiveResponse'];
+export type EffectiveResponseEntry = components['schemas']['EffectiveResponseEntry'];
+export type EffectiveResponseKey = components['schemas']['EffectiveResponseKey'];
+export type EndEvent = components['schemas']['EndEvent'];
+export type EnvironmentList = components['schemas']['EnvironmentList'];
+export type EnvironmentSettingsRequest = components['schemas']['EnvironmentSettingsRequest'];
+export type EnvironmentSettingsRequestFreeze = components['schemas']['EnvironmentSettingsRequestFreeze'];
+export type EnvironmentSettingsRequestTuning = components['schemas']['EnvironmentSettingsRequestTuning'];
+export type EnvironmentSettingsResponse = components['schemas']['EnvironmentSettingsResponse'];
+export type EnvironmentSettingsResponseFreeze = components['schemas']['EnvironmentSettingsResponseFreeze'];
+export type EnvironmentSettingsResponseTuning = components['schemas']['EnvironmentSettingsResponseTuning'];
+export type FileList = components['schemas']['FileList'];
+export type FileListEntry = components['schemas']['FileListEntry'];
+export type FileNamePage = components['schemas']['FileNamePage'];
+export type FileNamePageEntry = components['schemas']['FileNamePageEntry'];
+export type FileResponse = components['schemas']['FileResponse'];
+export type FileSettingsRequest = components['schemas']['FileSettingsRequest'];
+export type FileSettingsResponse = components['schemas']['FileSettingsResponse'];
+export type GrantInfo = components['schemas']['GrantInfo'];
+export type GrantRequest = components['schemas']['GrantRequest'];
+export type GrantedLease = components['schemas']['GrantedLease'];
+export type GrayRuleList = components['schemas']['GrayRuleList'];
+export type GrayRuleListEntry = components['schemas']['GrayRuleListEntry'];
+export type GrayRuleRequest = components['schemas']['GrayRuleRequest'];
+export type GroupList = components['schemas']['GroupList'];
+export type GroupListEntry = components['schemas']['GroupListEntry'];
+export type GroupRequest = components['schemas']['GroupRequest'];
+export type HistorySettingsRequest = components['schemas']['HistorySettingsRequest'];
+export type HistorySettingsResponse = components['schemas']['HistorySettingsResponse'];
+export type ImpactResponse = components['schemas']['ImpactResponse'];
+export type ImportCheckRequest = components['schemas']['ImportCheckRequest'];
+export type ImportCheckRequestEntry = components['schemas']['ImportCheckRequestEntry'];
+export type ImportCheckResponse = components['schemas']['ImportCheckResponse'];
+export type ImportCheckResponseEntry = components['schemas']['ImportCheckResponseEntry'];
+export type InstanceInfo = components['schemas']['InstanceInfo'];
+export type InstanceList = components['schemas']['InstanceList'];
+export type InstanceSearchResponse = components['schemas']['InstanceSearchResponse'];
+export type InstanceSearchResponseCount = components['schemas']['InstanceSearchResponseCount'];
+export type InstanceStatus = components['schemas']['InstanceStatus'];
+export type InstanceStatusFileState = components['schemas']['InstanceStatusFileState'];
+export type InstanceStatusKey = components['schemas']['InstanceStatusKey'];
+export type KeyGrantInfo = components['schemas']['KeyGrantInfo'];
+export type KeyGrantRequest = components['schemas']['KeyGrantRequest'];
+export type KvChangeEvent = components['schemas']['KvChangeEvent'];
+export type KvChangeEventEntry = components['schemas']['KvChangeEventEntry'];
+export type KvDeleteResponse = components['schemas']['KvDeleteResponse'];
+export type KvEntry = components['schemas']['KvEntry'];
+export type KvPutResponse = components['schemas']['KvPutResponse'];
+export type KvRange = components['schemas']['KvRange'];
+export type KvRangeResponse = components['schemas']['KvRangeResponse'];
+export type LeaseInfo = components['schemas']['LeaseInfo'];
+export type LeaseInfoKey = components['schemas']['LeaseInfoKey'];
+export type LeaseList = components['schemas']['LeaseList'];
+export type LeaseRenewal = components['schemas']['LeaseRenewal'];
+export type LeaseRequest = components['schemas']['LeaseRequest'];
+export type LoginProvider = components['schemas']['LoginProvider'];
+export type LoginRequest = components['schemas']['LoginRequest'];
+export type LoginResponse = components['schemas']['LoginResponse'];
+export type LoginStart = components['schemas']['LoginStart'];
+export type MemberInfo = components['schemas']['MemberInfo'];
+export type MemberList = components['schemas']['MemberList'];
+export type MemberReport = components['schemas']['MemberReport'];
+export type MemberReportBackups = components['schemas']['MemberReportBackups'];
+export type Notice = components['schemas']['Notice'];
+export type NoticeEvent = components['schemas']['NoticeEvent'];
+export type OpenedSession = components['schemas']['OpenedSession'];
+export type OutcomeResponse = components['schemas']['OutcomeResponse'];
+export type OutcomeResponseKey = components['schemas']['OutcomeResponseKey'];
+export type OverviewResponse = components['schemas']['OverviewResponse'];
+export type OverviewResponseEnvironment = components['schemas']['OverviewResponseEnvironment'];
+export type OverviewResponseOpenChange = components['schemas']['OverviewResponseOpenChange'];
+export type OverviewResponseRejectedRelease = components['schemas']['OverviewResponseRejectedRelease'];
+export type ParticipantReport = components['schemas']['ParticipantReport'];
+export type ParticipantReportFileState = components['schemas']['ParticipantReportFileState'];
+export type ParticipantReportKey = components['schemas']['ParticipantReportKey'];
+export type ParticipantReportVote = components['schemas']['ParticipantReportVote'];
+export type Problem = components['schemas']['Problem'];
+export type ProgressEvent = components['schemas']['ProgressEvent'];
+export type PublishResponse = components['schemas']['PublishResponse'];
+export type PurgeResponse = components['schemas']['PurgeResponse'];
+export type ReleaseList = components['schemas']['ReleaseList'];
+export type ReleaseListEntry = components['schemas']['ReleaseListEntry'];
+export type RetentionResponse = components['schemas']['RetentionResponse'];
+export type RolloutInfo = components['schemas']['RolloutInfo'];
+export type RolloutInfoMove = components['schemas']['RolloutInfoMove'];
+export type RolloutInfoStage = components['schemas']['RolloutInfoStage'];
+export type RolloutInstanceList = components['schemas']['RolloutInstanceList'];
+export type RolloutInstanceListBystander = components['schemas']['RolloutInstanceListBystander'];
+export type RolloutInstanceListTarget = components['schemas']['RolloutInstanceListTarget'];
+export type RolloutList = components['schemas']['RolloutList'];
+export type RolloutResponse = components['schemas']['RolloutResponse'];
+export type RolloutResponseNotInEffect = components['schemas']['RolloutResponseNotInEffect'];
+export type RotationResponse = components['schemas']['RotationResponse'];
+export type RotationResponseEntry = components['schemas']['RotationResponseEntry'];
+export type SavedChannelResponse = components['schemas']['SavedChannelResponse'];
+export type SearchResponse = components['schemas']['SearchResponse'];
+export type SearchResponseHit = components['schemas']['SearchResponseHit'];
+export type SessionEvent = components['schemas']['SessionEvent'];
+export type SessionLink = components['schemas']['SessionLink'];
+export type StageAssessment = components['schemas']['StageAssessment'];
+export type StageAssessmentApplication = components['schemas']['StageAssessmentApplication'];
+export type StageAssessmentCheck = components['schemas']['StageAssessmentCheck'];
+export type StartRolloutRequest = components['schemas']['StartRolloutRequest'];
+export type StartRolloutRequestDeadlines = components['schemas']['StartRolloutRequestDeadlines'];
+export type StartRolloutRequestEdit = components['schemas']['StartRolloutRequestEdit'];
+export type StartRolloutRequestStage = components['schemas']['StartRolloutRequestStage'];
+export type StartRolloutRequestTolerance = components['schemas']['StartRolloutRequestTolerance'];
+export type TimelinePage = components['schemas']['TimelinePage'];
+export type TimelinePageEntry = components['schemas']['TimelinePageEntry'];
+export type TokenInfo = components['schemas']['TokenInfo'];
+export type TokenList = components['schemas']['TokenList'];
+export type TokenRequest = components['schemas']['TokenRequest'];
+export type TransferRequest = components['schemas']['TransferRequest'];
+export type TunedValue = components['schemas']['TunedValue'];
+export type TxnRequest = components['schemas']['TxnRequest'];
+export type TxnRequestCondition = components['schemas']['TxnRequestCondition'];
+export type TxnRequestDelete = components['schemas']['TxnRequestDelete'];
+export type TxnRequestGet = components['schemas']['TxnRequestGet'];
+export type TxnRequestPut = components['schemas']['TxnRequestPut'];
+export type TxnRequestStep = components['schemas']['TxnRequestStep'];
+export type TxnResponse = components['schemas']['TxnResponse'];
+export type TxnResponseDelete = components['schemas']['TxnResponseDelete'];
+export type TxnResponseNested = components['schemas']['TxnResponseNested'];
+export type TxnResponsePut = components['schemas']['TxnResponsePut'];
+export type TxnResponseResult = components['schemas']['TxnResponseResult'];
+export type UnusedKeyList = components['schemas']['UnusedKeyList'];
+export type UnusedKeyListEntry = components['schemas']['UnusedKeyListEntry'];
+export type $defs = Record<string, never>;
+export type operations = Record<string, never>;

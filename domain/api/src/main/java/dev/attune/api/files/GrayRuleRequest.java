@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** Creates or replaces a canary rule. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record GrayRuleRequest(
-        @JsonPropertyDescription("If absent, only the audience changes.") @Nullable String text,
+        @JsonPropertyDescription("Without text and base64, only the audience changes.") @Nullable String text,
         @Nullable List<String> applications,
         @JsonPropertyDescription("IP addresses or networks, such as 10.0.0.0/8.") @Nullable List<String> addresses,
         @Nullable Map<String, String> labels,
         @Nullable Double percent,
-        @Nullable Integer position) {}
+        @Nullable Integer position,
+        @JsonPropertyDescription("Content that is not UTF-8, in place of text.") @Nullable String base64) {}

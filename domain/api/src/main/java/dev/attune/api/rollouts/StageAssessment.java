@@ -1,6 +1,7 @@
 package dev.attune.api.rollouts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,5 +34,14 @@ public record StageAssessment(
             @Nullable Double lower,
             @Nullable Double upper,
             @Nullable Double evidence,
-            @Nullable Double margin) {}
+            @Nullable Double margin,
+            @Nullable Metric metric) {}
+
+    /** What a check measures, for charts. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Metric(
+            String expression,
+            @JsonPropertyDescription("ratio, or plain if the change and the margin are in the metric's unit")
+                    String scale,
+            @Nullable Double limit) {}
 }

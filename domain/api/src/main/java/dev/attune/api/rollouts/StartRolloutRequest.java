@@ -21,7 +21,7 @@ public record StartRolloutRequest(
         @Nullable String webhook,
         @JsonPropertyDescription("If another rollout changes a file: refuse (default), queue or override.") @Nullable String taken,
         @JsonPropertyDescription("The metric checks of a progressive rollout, written as in a policy.") @Nullable String guards) {
-    /** The edit of one file, with exactly one of text, set, release and delete. */
+    /** The edit of one file, with exactly one of text, base64, set, release and delete. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Edit(
             @Nullable String application,
@@ -31,7 +31,8 @@ public record StartRolloutRequest(
             @JsonPropertyDescription("The keys to change.") @Nullable Map<String, String> set,
             @JsonPropertyDescription("The release to roll back to.") @Nullable Long release,
             @Nullable Boolean delete,
-            @Nullable Long base) {}
+            @Nullable Long base,
+            @JsonPropertyDescription("Content that is not UTF-8, in place of text.") @Nullable String base64) {}
 
     /** The deadlines in seconds. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -17,7 +17,6 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +67,7 @@ public final class ChangeJson {
     }
 
     private static ChangeService.Text readEdit(ChangeRequest.Edit body) {
-        Bytes content = readContent(body);
+        Bytes content = FileRequests.decodeContent(body.text(), body.base64());
         ChangeEdit edit = new ChangeEdit(
                 body.application() == null ? Names.require("application", "") : body.application(),
                 requireNonNullElse(body.cluster(), Coordinate.DEFAULT_CLUSTER),
@@ -76,11 +75,5 @@ public final class ChangeJson {
                 content == null,
                 requireNonNullElse(body.base(), 0L));
         return new ChangeService.Text(edit, requireNonNullElse(content, Bytes.EMPTY));
-    }
-
-    private static @Nullable Bytes readContent(ChangeRequest.Edit body) {
-        if (body.base64() == null) return body.text() == null ? null : Bytes.utf8(body.text());
-        if (body.text() != null) throw new IllegalArgumentException("text, base64: both (expected: one of them)");
-        return Bytes.wrap(Base64.getDecoder().decode(body.base64()));
     }
 }

@@ -9,17 +9,20 @@ import dev.attune.http.Problems;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Names;
 import dev.attune.model.config.Release;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What requests on files have in common: their address, their reason and their base. */
 public final class FileRequests {
@@ -58,6 +61,13 @@ public final class FileRequests {
                 .query("dataCentre", "alias of dataCenter")
                 .query("ip", "its address")
                 .query("labels", "its labels, as key=value with commas between them");
+    }
+
+    /** Returns the content that a JSON body gives as text or in Base64, or null if it gives none. */
+    public static @Nullable Bytes decodeContent(@Nullable String text, @Nullable String base64) {
+        if (base64 == null) return text == null ? null : Bytes.utf8(text);
+        if (text != null) throw invalid("text, base64: both (expected: one of them)");
+        return checked(() -> Bytes.wrap(Base64.getDecoder().decode(base64)));
     }
 
     /** The instance that {@link #asInstance} describes. */

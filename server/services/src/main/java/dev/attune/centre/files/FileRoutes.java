@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.emptyToNull;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
 import dev.attune.api.files.ApplicationList;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.files.EnvironmentList;
@@ -265,7 +266,8 @@ public final class FileRoutes implements Routes {
                                     each.file().application(),
                                     each.file().cluster(),
                                     each.file().file(),
-                                    each.pointer().stable()))
+                                    each.pointer().stable(),
+                                    ApiValues.time(each.pointer().timeMillis())))
                             .toList();
                     String next = names.size() == limit
                             ? place(listing.files().get(limit - 1).file())

@@ -96,11 +96,11 @@ public final class GrayRoutes implements Routes {
                 body.position() == null ? -1 : Math.max(0, body.position()),
                 HexFormat.of().formatHex(salt));
         CompletableFuture<Edit> by = FileRequests.edit(request, files);
-        String text = body.text();
+        Bytes text = FileRequests.decodeContent(body.text(), body.base64());
         if (text == null)
             return by.thenCompose(edit -> files.regray(request.principal(), file, rule, edit))
                     .thenApply(revision -> Reply.empty(204).revision(revision));
-        return by.thenCompose(edit -> files.gray(request.principal(), file, rule, Bytes.utf8(text), edit))
+        return by.thenCompose(edit -> files.gray(request.principal(), file, rule, text, edit))
                 .thenApply(FileRoutes::published);
     }
 

@@ -65,7 +65,8 @@ public final class RolloutRequestReader {
                 orEmpty(edit.file())));
         long base = requireNonNullElse(edit.base(), Draft.ANY_BASE);
         List<FileUpdate> given = new ArrayList<>();
-        if (edit.text() != null) given.add(new FileUpdate.Text(file, base, Bytes.utf8(edit.text())));
+        Bytes content = FileRequests.decodeContent(edit.text(), edit.base64());
+        if (content != null) given.add(new FileUpdate.Text(file, base, content));
         if (edit.set() != null && !edit.set().isEmpty()) given.add(new FileUpdate.Keys(file, base, edit.set()));
         if (edit.release() != null) given.add(new FileUpdate.Earlier(file, base, edit.release()));
         if (Boolean.TRUE.equals(edit.delete())) given.add(new FileUpdate.Deleted(file, base));

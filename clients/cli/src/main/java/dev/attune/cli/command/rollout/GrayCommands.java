@@ -102,7 +102,7 @@ public final class GrayCommands {
                     ? null
                     : InputReader.text(
                             InputReader.read(source, context.terminal(), context.workingDirectory()), source);
-            var body = new GrayRuleRequest(text, applications, addresses, labels, percent, position);
+            var body = new GrayRuleRequest(text, applications, addresses, labels, percent, position, null);
             var done = context.client()
                     .call(ApiRequest.json("PUT", path(argument.file(), rule, ""), body), PublishResponse.class);
             context.answer(

@@ -105,6 +105,6 @@ public final class ReleaseCommand implements Callable<Integer> {
             @Nullable Boolean delete) {
         Coordinate file = FileAddress.parse(environment + "/" + address, null);
         return new StartRolloutRequest.Edit(
-                file.application(), file.cluster(), file.file(), text, keys, release, delete, null);
+                file.application(), file.cluster(), file.file(), text, keys, release, delete, null, null);
     }
 }

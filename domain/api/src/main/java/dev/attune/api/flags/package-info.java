@@ -1,0 +1,5 @@
+/** The preview of feature flags. */
+@NullMarked
+package dev.attune.api.flags;
+
+import org.jspecify.annotations.NullMarked;

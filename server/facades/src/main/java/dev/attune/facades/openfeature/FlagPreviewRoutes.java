@@ -1,0 +1,53 @@
+package dev.attune.facades.openfeature;
+
+import static dev.attune.api.ApiValues.emptyToNull;
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.access.Permission;
+import dev.attune.access.Verb;
+import dev.attune.api.flags.FlagPreviewRequest;
+import dev.attune.api.flags.FlagPreviewResponse;
+import dev.attune.centre.files.FileRequests;
+import dev.attune.http.Json;
+import dev.attune.http.Reply;
+import dev.attune.http.Request;
+import dev.attune.http.Route;
+import dev.attune.http.RouteTable;
+import dev.attune.http.Routes;
+import dev.attune.model.Bytes;
+import java.util.concurrent.CompletableFuture;
+
+/** Evaluates a flag of the content in the request, with the evaluator that serves OpenFeature clients. Reads and stores nothing. */
+public final class FlagPreviewRoutes implements Routes {
+    @Override
+    public void mount(RouteTable table) {
+        table.add(Route.post(
+                        "/api/v1/flags/evaluate",
+                        Permission.READ,
+                        "previewFlag",
+                        request -> CompletableFuture.supplyAsync(() -> evaluate(request)))
+                .needs(Verb.READ)
+                .accepts(FlagPreviewRequest.class)
+                .returns(200, FlagPreviewResponse.class)
+                .summary("Evaluates one flag of the given content for a user, and changes nothing."));
+    }
+
+    private static Reply evaluate(Request request) {
+        FlagPreviewRequest body = request.json(FlagPreviewRequest.class);
+        if (body.text() == null || body.flag() == null)
+            throw FileRequests.invalid("text, flag: missing (expected: both)");
+        JsonNode context = Json.tree(Bytes.utf8(requireNonNullElse(body.context(), "{}")));
+        if (!context.isObject()) throw FileRequests.invalid("context: not a JSON object");
+        Bucketing bucketing =
+                FileRequests.checked(() -> Bucketing.parse(requireNonNullElse(body.bucketing(), "current")));
+        FlagEvaluation result = FlagSet.parse(body.text(), bucketing).evaluate(body.flag(), context);
+        if (!(result instanceof FlagEvaluation.Value found))
+            throw FileRequests.invalid(((FlagEvaluation.Failure) result).details());
+        JsonNode value = found.value();
+        return Reply.json(
+                200,
+                new FlagPreviewResponse(
+                        found.reason(), emptyToNull(found.variant()), value == null ? null : value.toString()));
+    }
+}

@@ -10,12 +10,19 @@ groups:
           summary: "{{ $labels.instance }} does not answer, or refuses the token."
           description: "Run attune cluster doctor."
       - alert: AttuneNoLeader
-        expr: attune_log_has_leader == 0
+        expr: attune_log_has_leader == 0 and attune_ready == 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has no leader: it cannot change anything."
           description: "Start the missing nodes, or mend the network between them."
+      - alert: AttuneReplicaStale
+        expr: attune_replica_data_age_seconds > 60
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The read replica {{ $labels.instance }} serves data that is {{ $value | humanizeDuration }} old."
+          description: "Repair its connection to the voters."
       - alert: AttuneNotReady
         expr: attune_ready == 0 and attune_log_has_leader == 1
         for: 5m

@@ -51,5 +51,14 @@ public final class SessionProtocol {
      */
     public static final long PREDECESSORS_ID = Long.MAX_VALUE - 1;
 
+    /** The id of a failure that fails no call. Its message lists the cluster's nodes as {@link NodeLoad}s; a client may ignore it. */
+    public static final long NODES_ID = Long.MAX_VALUE - 2;
+
+    /**
+     * The id of a failure that fails no call. A read replica sends it when it loses or regains contact with the leader. The retry
+     * delay is the age of the replica's data in milliseconds, or 0 if the data is current.
+     */
+    public static final long DATA_AGE_ID = Long.MAX_VALUE - 3;
+
     private SessionProtocol() {}
 }

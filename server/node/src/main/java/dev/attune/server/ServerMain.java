@@ -120,6 +120,7 @@ public final class ServerMain implements Callable<Integer> {
             backup.ifPresent(node::saveBackups);
             provider.ifPresent(node::allowLogins);
             node.limitTokenRate(tokenRate);
+            if (settings.balancesClients()) node.core().loads().enable();
         } catch (AttuneException | IllegalArgumentException | IOException e) {
             String message = FailureMessages.text(e);
             err.println("attune server: " + message);
@@ -204,7 +205,10 @@ public final class ServerMain implements Callable<Integer> {
                 node.ready().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
                 break;
             } catch (TimeoutException e) {
-                String reason = node.core().notReady().orElse("almost ready");
+                String reason = node.core()
+                        .notReady()
+                        .or(node.core().replica()::describeStaleness)
+                        .orElse("almost ready");
                 if (!reason.equals(told)) out.println("  waiting: " + reason);
                 told = reason;
                 out.flush();

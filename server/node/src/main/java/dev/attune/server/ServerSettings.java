@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The settings of {@code attune server}, from the command line or the configuration file, checked together. */
@@ -150,6 +151,9 @@ final class ServerSettings {
             defaultValue = "1000",
             description = "Elect a new leader when the present one was silent for this long. Default: 1000")
     private int electionTimeoutMillis = 1000;
+
+    @Mixin
+    private RegionSettings region = new RegionSettings();
 
     @Option(
             names = "--max-connections",
@@ -338,7 +342,13 @@ final class ServerSettings {
                 Optional.empty(),
                 bootstrapToken(fresh),
                 new ConsensusOptions(
-                        engine(), Duration.ofMillis(electionTimeoutMillis), quorums(self), witnesses(self, fresh)));
+                        engine(),
+                        Duration.ofMillis(electionTimeoutMillis),
+                        quorums(self),
+                        witnesses(self, fresh),
+                        region.placement(join != null
+                                && replace == null
+                                && witnesses(self, fresh).isEmpty())));
         founds = fresh && join == null && restore == null;
         // Until it has taken part it asks again: an earlier answer may have been lost, or a port taken.
         if (join == null) return options;
@@ -347,6 +357,10 @@ final class ServerSettings {
         if (replace != null) new Replacement(cluster, new MemberId(replace), self).check();
         Member member = new Member(self, peerListen, apiAddress != null ? apiAddress : listen);
         return options.joining(JoinCall.join(cluster, member, options.isWitness()));
+    }
+
+    boolean balancesClients() {
+        return region.balancesClients();
     }
 
     /** What is left to do of {@code --replace}, by the members as they are. */

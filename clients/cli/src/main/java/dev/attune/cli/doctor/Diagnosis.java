@@ -62,6 +62,11 @@ public final class Diagnosis {
                     "not-a-member",
                     "The node that was asked takes no part in a cluster yet.",
                     "Its log says what it waits for. Ask another node by --endpoints.");
+        else if (!answering.isEmpty() && answering.stream().allMatch(Diagnosis::isReplica))
+            problem(
+                    "replica-cut-off",
+                    "This read replica reaches no voter, and serves the data that it has.",
+                    "Check the network between the regions, and run the doctor on a voter with --endpoints.");
         else if (!hasLeader())
             problem(
                     "no-leader",
@@ -84,6 +89,10 @@ public final class Diagnosis {
         return member.info().kind().equals("learner");
     }
 
+    private static boolean isReplica(MemberReport member) {
+        return member.info().describeKind().equals("replica");
+    }
+
     private void member(MemberReport member) {
         String id = member.info().id();
         if (!answering.contains(member)) {
@@ -92,7 +101,7 @@ public final class Diagnosis {
                     id + " does not answer at " + orEmpty(member.info().peerAddress()) + ".",
                     "Start it, or look at its log and the network."
                             // Replacing a member needs a majority.
-                            + (hasLeader()
+                            + (hasLeader() && !isReplica(member)
                                     ? " If the machine is gone, run on a new one: attune server --id NEW --join HOST:PORT"
                                             + " --token-file FILE --replace " + id
                                     : ""));
@@ -102,14 +111,17 @@ public final class Diagnosis {
         boolean toldAlready = notReady.equals("no leader")
                 && findings.stream().anyMatch(each -> each.code().equals("no-leader"));
         if (!notReady.isEmpty() && !toldAlready)
-            problem("member-not-ready", id + " does not serve: " + notReady, "Look at its log.");
+            problem(
+                    "member-not-ready",
+                    id + (isReplica(member) ? " is not current: " : " does not serve: ") + notReady,
+                    "Look at its log.");
         long behind = requireNonNullElse(member.replica().behind(), 0L);
         if (behind > BEHIND_MAX)
             problem(
                     "member-behind",
                     id + " is " + behind + " changes behind.",
                     "If that does not shrink, look at its disk and its network.");
-        else if (isLearner(member))
+        else if (isLearner(member) && !isReplica(member))
             advice("learner", id + " has caught up and does not vote.", "attune cluster promote " + id);
         long free = requireNonNullElse(member.replica().diskFreeBytes(), 0L);
         if (free < requireNonNullElse(member.replica().diskBytes(), 0L) / 10)

@@ -43,6 +43,7 @@ final class DiagnosisTest {
             'behind': 10000                                                      | ""
             'behind': 10001                                                      | PROBLEM member-behind
             'kind': 'learner'                                                    | ADVICE few-voters, ADVICE learner
+            'kind': 'learner', 'readReplica': true                               | ADVICE few-voters
             'notReady': 'its state differs'                                      | PROBLEM member-not-ready
             'diskBytes': 1000, 'diskFreeBytes': 99                               | PROBLEM disk-low
             'certificateExpires': '2030-03-01T00:00:00Z'                         | ""
@@ -78,6 +79,15 @@ final class DiagnosisTest {
         List<Finding> found = diagnose(members, json("[]"), Instant.parse("2030-01-01T00:00:00Z"));
 
         assertThat(found).singleElement().asString().contains("secret-keys-differ", "n1 lacks", "k1:bb");
+    }
+
+    @Test
+    void replicaThatIsCutOff_isNoReasonToRestoreTheCluster() {
+        JsonNode members = json(
+                "[{'id': 'n1', 'kind': 'voter'}, {'id': 'r1', 'kind': 'learner', 'readReplica': true, 'version': '1'}]");
+        assertThat(diagnose(members, json("[]"), Instant.EPOCH))
+                .extracting(Finding::code)
+                .containsExactly("replica-cut-off", "member-silent");
     }
 
     @Test

@@ -106,6 +106,7 @@ public final class ConfigClient {
         }
         Optional<SnapshotStore.Saved> copy = store == null ? Optional.empty() : store.load();
         copy.ifPresent(feed::pin);
+        session.preferDataCenter(instance.dataCenter());
         session.open(feed);
         try {
             boolean answered = await(feed, begun, HURRY);

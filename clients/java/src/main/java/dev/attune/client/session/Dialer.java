@@ -26,7 +26,8 @@ final class Dialer {
 
     // Guarded by this.
     private final List<Link> opening = new ArrayList<>();
-    private @Nullable Link ofLeader;
+    private @Nullable Link spare;
+    private List<URI> endpoints;
     private int nextEndpoint;
     private int failures;
     private long restUntilNanos;
@@ -43,8 +44,14 @@ final class Dialer {
         this.nanoClock = nanoClock;
         this.random = random;
         this.owner = owner;
-        this.nextEndpoint = random.nextInt(options.endpoints().size());
+        this.endpoints = options.endpoints();
+        this.nextEndpoint = random.nextInt(endpoints.size());
         this.restUntilNanos = nanoClock.getAsLong();
+    }
+
+    /** Replaces the addresses to dial. */
+    synchronized void useEndpoints(List<URI> known) {
+        endpoints = known;
     }
 
     /**
@@ -54,29 +61,28 @@ final class Dialer {
      */
     synchronized void dial(long now, @Nullable URI except) {
         if (opening.removeIf(Link::isClosed) && opening.isEmpty()) rest(now);
-        int askable = options.endpoints().size() - (except == null ? 0 : 1);
+        int askable = endpoints.size() - (except == null ? 0 : 1);
         if (opening.size() >= Math.min(AT_ONCE_MAX, askable)) return;
         boolean due =
                 opening.isEmpty() ? now - restUntilNanos >= 0 : now - dialledNanos >= SILENT_MILLIS * NANOS_PER_MILLI;
         if (due) ask(new Link(next(except), owner, nanoClock), now);
     }
 
-    /** Asks the leader while another member is connected. */
-    synchronized void askLeader(URI leader, long now) {
+    /** Opens a second link, for a handover. */
+    synchronized void dialSpare(URI endpoint, long now) {
         opening.removeIf(Link::isClosed);
         if (!opening.isEmpty()) return;
-        ofLeader = new Link(leader, owner, nanoClock);
-        ask(ofLeader, now);
+        spare = new Link(endpoint, owner, nanoClock);
+        ask(spare, now);
     }
 
-    synchronized boolean isOfLeader(Link link) {
-        return link == ofLeader;
+    synchronized boolean isSpare(Link link) {
+        return link == spare;
     }
 
     private URI next(@Nullable URI except) {
         while (true) {
-            URI endpoint = options.endpoints()
-                    .get(Math.floorMod(nextEndpoint++, options.endpoints().size()));
+            URI endpoint = endpoints.get(Math.floorMod(nextEndpoint++, endpoints.size()));
             if (!endpoint.equals(except)
                     && opening.stream().noneMatch(link -> link.endpoint().equals(endpoint))) return endpoint;
         }
@@ -93,8 +99,8 @@ final class Dialer {
 
     /** A connection was lost: all who lost theirs at this moment must not come back at one, nor at the same other member. */
     synchronized void lost(URI member, long now) {
-        int others = options.endpoints().size() - 1;
-        if (others > 0) nextEndpoint = options.endpoints().indexOf(member) + 1 + random.nextInt(others);
+        int others = endpoints.size() - 1;
+        if (others > 0) nextEndpoint = endpoints.indexOf(member) + 1 + random.nextInt(others);
         rest(now);
     }
 

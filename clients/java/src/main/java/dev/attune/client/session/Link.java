@@ -12,8 +12,10 @@ import dev.attune.model.wire.Encoder;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -37,8 +39,10 @@ final class Link implements Connector.Receiver {
     private volatile boolean asWritten;
     private volatile boolean keyStatus;
     private volatile List<String> predecessors = List.of();
+    private volatile String nodeId = "";
+    private volatile OptionalLong staleSinceNanos = OptionalLong.empty();
     volatile long heardNanos;
-    volatile long pingedNanos;
+    private volatile long pingedNanos;
     volatile long lastSuccessNanos;
 
     /** Told what happens on a link; by the link's thread, or a sender's for a loss. */
@@ -84,6 +88,30 @@ final class Link implements Connector.Receiver {
     /** Returns the clusters whose clients may switch to this node's cluster. */
     List<String> predecessors() {
         return predecessors;
+    }
+
+    /** Returns the id of the node; empty before its hello. */
+    String nodeId() {
+        return nodeId;
+    }
+
+    /** Returns the age of the data of a read replica that is cut off, or else 0. */
+    long dataAgeNanos() {
+        OptionalLong since = staleSinceNanos;
+        return since.isEmpty() ? 0 : nanoClock.getAsLong() - since.getAsLong();
+    }
+
+    /** Sends a ping after a third of the timeout, and closes the link if the node has sent nothing for all of it. */
+    void checkHeartbeat(long now, long timeoutMillis) {
+        long silent = now - heardNanos;
+        long limit = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        if (silent < limit / 3 || now - pingedNanos < limit / 3) return;
+        if (silent >= limit && pingedNanos - heardNanos > 0) {
+            close("silent for " + TimeUnit.NANOSECONDS.toMillis(silent) + " ms");
+            return;
+        }
+        pingedNanos = now;
+        send(new ClientFrame.Ping(0));
     }
 
     boolean isClosed() {
@@ -211,7 +239,11 @@ final class Link implements Connector.Receiver {
     private void handle(Decoder in) {
         ServerFrame frame = ServerFrameCodec.decode(in);
         if (frame instanceof ServerFrame.Hello hello) {
+            nodeId = hello.memberId();
             ready = owner.ready(this, hello);
+        } else if (frame instanceof ServerFrame.Failure notice && notice.id() == SessionProtocol.DATA_AGE_ID) {
+            long ageNanos = TimeUnit.MILLISECONDS.toNanos(notice.retryAfterMillis());
+            staleSinceNanos = ageNanos == 0 ? OptionalLong.empty() : OptionalLong.of(heardNanos - ageNanos);
         } else if (frame instanceof ServerFrame.Failure notice && notice.id() == SessionProtocol.PREDECESSORS_ID) {
             predecessors = List.of(notice.message().split(",", -1));
         } else if (!(frame instanceof ServerFrame.Pong)) {

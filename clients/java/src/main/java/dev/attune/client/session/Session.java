@@ -3,6 +3,7 @@ package dev.attune.client.session;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.session.ClientFrame;
+import dev.attune.model.session.NodeLoad;
 import dev.attune.model.session.ServerFrame;
 import dev.attune.model.session.SessionProtocol;
 import java.net.URI;
@@ -30,7 +31,8 @@ public final class Session implements AutoCloseable {
     private final LongSupplier nanoClock;
     private final RandomGenerator random;
     private final CallTable calls;
-    private final LeaderMove move = new LeaderMove();
+    private final LinkHandover move = new LinkHandover();
+    private final NodeSelector nodes;
     private final AtomicLong streamIds = new AtomicLong();
     private final ConcurrentHashMap<Long, Stream> streamsById = new ConcurrentHashMap<>();
     private final Set<Stream> streams = ConcurrentHashMap.newKeySet();
@@ -56,6 +58,7 @@ public final class Session implements AutoCloseable {
         this.options = options;
         this.nanoClock = nanoClock;
         this.random = random;
+        this.nodes = new NodeSelector(options.endpoints(), random);
         this.calls = new CallTable(options.inFlightMax());
         this.cluster = new ClusterBinding(options.clusterId());
         this.lastHeardNanos = nanoClock.getAsLong();
@@ -143,15 +146,17 @@ public final class Session implements AutoCloseable {
     }
 
     private void openOn(Link current, Stream stream) {
-        synchronized (stream) {
-            if (stream.openOn == current || !streams.contains(stream)) return;
-            streamsById.remove(stream.id, stream);
-            long id = streamIds.incrementAndGet();
-            stream.id = id;
-            stream.openOn = current;
-            stream.waitsForReopen = false;
-            streamsById.put(id, stream);
-            current.send(stream.open(id));
+        synchronized (stream.delivery) {
+            synchronized (stream) {
+                if (stream.openOn == current || !streams.contains(stream)) return;
+                streamsById.remove(stream.id, stream);
+                long id = streamIds.incrementAndGet();
+                stream.id = id;
+                stream.openOn = current;
+                stream.waitsForReopen = false;
+                streamsById.put(id, stream);
+                current.send(stream.open(id));
+            }
         }
     }
 
@@ -182,12 +187,17 @@ public final class Session implements AutoCloseable {
         return current != null && current.isReady();
     }
 
-    /** For how long no member has been heard, in nanoseconds; 0 while one answers. */
+    /** Returns the time without contact to the cluster, also through a read replica that is cut off; 0 while there is contact. */
     public long silentNanos() {
         Link current = link;
-        if (current != null && current.isReady()) return 0;
+        if (current != null && current.isReady()) return current.dataAgeNanos();
         long heard = current != null && current.wasReady() ? current.heardNanos : lastHeardNanos;
         return Math.max(1, nanoClock.getAsLong() - heard);
+    }
+
+    /** Prefers the nodes of a data center, unless an earlier call named one. */
+    public void preferDataCenter(String name) {
+        nodes.prefer(name);
     }
 
     /** The cluster this session is bound to, or null before the first answer. */
@@ -235,7 +245,7 @@ public final class Session implements AutoCloseable {
     public void tick() {
         long now = nanoClock.getAsLong();
         keepLink(now);
-        moveToLeader(now);
+        handOver(now);
         for (Ticking each : ticking) each.tick(now);
         Link current = link;
         boolean ready = current != null && current.isReady();
@@ -249,7 +259,8 @@ public final class Session implements AutoCloseable {
             if (stream.openOn != current && (!stream.waitsForReopen || now - stream.reopenAtNanos >= 0))
                 openOn(current, stream);
         }
-        watchSilence(current, now, waiting || !streams.isEmpty());
+        // An idle link is pinged too, because the node closes connections that carry nothing.
+        current.checkHeartbeat(now, waiting || !streams.isEmpty() ? options.silenceMillis() : options.idleMillis());
     }
 
     private void repeatIfDue(Link current, Call<?> call, long now) {
@@ -267,23 +278,10 @@ public final class Session implements AutoCloseable {
         else call.failed(ErrorCode.DEADLINE_EXCEEDED, "no answer within the deadline; " + trouble);
     }
 
-    private void watchSilence(Link current, long now, boolean matters) {
-        long silent = now - current.heardNanos;
-        // An idle link is pinged too, if seldom: the member closes connections that carry nothing.
-        long limit = (matters ? options.silenceMillis() : options.idleMillis()) * NANOS_PER_MILLI;
-        if (silent < limit / 3 || now - current.pingedNanos < limit / 3) return;
-        if (silent >= limit && current.pingedNanos - current.heardNanos > 0) {
-            current.close("silent for " + silent / NANOS_PER_MILLI + " ms");
-            return;
-        }
-        current.pingedNanos = now;
-        current.send(new ClientFrame.Ping(0));
-    }
-
-    /** Watches and subscriptions stay where they are, so that they remain spread over the members. */
-    private void moveToLeader(long now) {
-        URI leader = move.due(now);
-        if (leader != null && streams.isEmpty()) dialer.askLeader(leader, now);
+    private void handOver(long now) {
+        move.closeRetiredIfDue(now);
+        URI target = move.due(now);
+        if (target != null) dialer.dialSpare(target, now);
         Link next = move.next();
         if (next == null) return;
         Link former = link;
@@ -294,10 +292,14 @@ public final class Session implements AutoCloseable {
             moves = answered && !next.isClosed() && link == former && !closed;
             if (moves) link = next;
         }
-        if (moves) trouble = "connected to the leader at " + next.endpoint().getAuthority();
+        if (moves) {
+            trouble = "connected to " + next.nodeId();
+            nodes.recordMove();
+        }
         move.end(this::send);
         Link spare = moves ? former : next;
-        if (spare != null) spare.close("one member is enough");
+        if (spare != null && moves && !streams.isEmpty()) move.retire(spare);
+        else if (spare != null) spare.close("one member is enough");
     }
 
     private void keepLink(long now) {
@@ -347,6 +349,7 @@ public final class Session implements AutoCloseable {
             current = link;
         }
         dialer.close();
+        move.closeRetired();
         if (current != null) current.close("client is closed");
         Link next = move.next();
         if (next != null) next.close("client is closed");
@@ -364,7 +367,7 @@ public final class Session implements AutoCloseable {
         public boolean ready(Link current, ServerFrame.Hello hello) {
             if (!cluster.accepts(current, hello.clusterId(), isConnected())) return false;
             long now = nanoClock.getAsLong();
-            if (dialer.isOfLeader(current) && isConnected() && move.begin(current, now)) {
+            if (dialer.isSpare(current) && isConnected() && move.begin(current, now)) {
                 dialer.found(current);
                 wake.run();
                 return true;
@@ -413,9 +416,12 @@ public final class Session implements AutoCloseable {
                 failed(current, failure);
             } else {
                 Stream stream = streamsById.get(frame.id());
-                if (stream == null || stream.openOn != current) return;
-                if (frame instanceof ServerFrame.Cancelled cancelled) cancelled(stream, cancelled);
-                else stream.received(frame);
+                if (stream == null) return;
+                synchronized (stream.delivery) {
+                    if (stream.openOn != current) return;
+                    if (frame instanceof ServerFrame.Cancelled cancelled) cancelled(stream, cancelled);
+                    else stream.received(frame);
+                }
             }
         }
 
@@ -441,17 +447,20 @@ public final class Session implements AutoCloseable {
                 current.close(failure.code() + ": " + failure.message());
                 return;
             }
-            if (failure.id() == SessionProtocol.LEADER_HINT_ID) move.hinted(failure.message(), options.endpoints());
+            // Watches and subscriptions do not follow the leader, so that they remain spread over the nodes.
+            if (failure.id() == SessionProtocol.LEADER_HINT_ID && streams.isEmpty())
+                move.hinted(failure.message(), options.endpoints());
+            if (failure.id() == SessionProtocol.NODES_ID && current == link) {
+                nodes.select(current.endpoint(), current.nodeId(), NodeLoad.parse(failure.message()), streams.size())
+                        .ifPresent(move::request);
+                dialer.useEndpoints(nodes.endpoints());
+            }
             Call<?> call = calls.find(failure.id());
             if (call == null) return;
             ErrorCode code = failure.code();
-            boolean repeat = code == ErrorCode.UNAVAILABLE
-                    || code == ErrorCode.NOT_LEADER
-                    || code == ErrorCode.OVERLOADED
-                    || code == ErrorCode.OUTCOME_UNKNOWN;
-            if (!repeat) {
+            if (!RetryRules.isRetried(code)) {
                 if (!calls.take(call)) return;
-                boolean open = call.maybeDone && !decidedByState(code);
+                boolean open = call.maybeDone && !RetryRules.coversAllAttempts(code);
                 call.failed(open ? ErrorCode.OUTCOME_UNKNOWN : code, failure.message());
                 return;
             }
@@ -465,16 +474,6 @@ public final class Session implements AutoCloseable {
             // A member that can reach no majority may be the only one that cannot.
             boolean stuck = now - current.lastSuccessNanos > NANOS_PER_MILLI * 1_000;
             if (code == ErrorCode.UNAVAILABLE && stuck && options.endpoints().size() > 1) current.close(trouble);
-        }
-
-        /** Whether the code says what became of every attempt, not only of the last one. */
-        private boolean decidedByState(ErrorCode code) {
-            return code != ErrorCode.UNAUTHENTICATED
-                    && code != ErrorCode.PERMISSION_DENIED
-                    && code != ErrorCode.TOO_LARGE
-                    && code != ErrorCode.NO_SPACE
-                    && code != ErrorCode.DEADLINE_EXCEEDED
-                    && code != ErrorCode.INTERNAL;
         }
 
         @Override

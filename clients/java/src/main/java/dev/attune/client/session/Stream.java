@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * on the link's thread, which must not be blocked.
  */
 public abstract class Stream {
+    /** Held while a frame is delivered, so that a handover resumes the stream after that frame. Taken before the stream's own lock. */
+    final Object delivery = new Object();
+
     /** Id on {@link #openOn}; another one on each link. */
     volatile long id;
 

@@ -11,6 +11,7 @@ import dev.attune.api.cluster.MemberReport;
 import dev.attune.centre.cluster.ClusterStatus;
 import dev.attune.centre.cluster.Member;
 import dev.attune.centre.cluster.MemberHealth;
+import dev.attune.centre.cluster.Placement;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
@@ -78,12 +79,15 @@ final class ClusterJson {
     private static MemberInfo toMember(ClusterStatus status, MemberId id) {
         Optional<Member> addresses =
                 status.members().stream().filter(each -> each.id().equals(id)).findFirst();
+        Placement placement = addresses.map(Member::placement).orElse(Placement.NONE);
         return new MemberInfo(
                 id.value(),
                 kind(status.log().membership(), id),
                 status.log().leader().filter(id::equals).isPresent(),
                 addresses.map(Member::peerAddress).orElse(null),
-                addresses.map(Member::apiAddress).orElse(null));
+                addresses.map(Member::apiAddress).orElse(null),
+                placement.dataCenter().isEmpty() ? null : placement.dataCenter(),
+                placement.replica() && status.log().membership().learners().contains(id) ? true : null);
     }
 
     private static String kind(Membership members, MemberId id) {

@@ -49,16 +49,22 @@ public final class HealthRoutes implements Routes {
             """;
 
     private final Supplier<Optional<String>> notReady;
+    private final Supplier<Optional<String>> staleness;
     private final Supplier<CompletableFuture<String>> metrics;
     /** Null until the first request for the OpenAPI document. */
     private @Nullable CompletableFuture<Bytes> document;
 
     /**
-     * @param notReady empty when the node serves linearizable reads, else the reason in one short line
+     * @param notReady empty when the node serves, else the reason in one short line
+     * @param staleness the age of the data on a read replica that is cut off
      * @param metrics everything measured, in the Prometheus text format
      */
-    public HealthRoutes(Supplier<Optional<String>> notReady, Supplier<CompletableFuture<String>> metrics) {
+    public HealthRoutes(
+            Supplier<Optional<String>> notReady,
+            Supplier<Optional<String>> staleness,
+            Supplier<CompletableFuture<String>> metrics) {
         this.notReady = notReady;
+        this.staleness = staleness;
         this.metrics = metrics;
     }
 
@@ -97,7 +103,8 @@ public final class HealthRoutes implements Routes {
         return Reply.bytes(
                         reason.isEmpty() ? 200 : 503,
                         "text/plain; charset=utf-8",
-                        Bytes.utf8(reason.orElse("ready") + "\n"))
+                        Bytes.utf8(reason.or(() -> staleness.get().map(age -> "ready. " + age))
+                                        .orElse("ready") + "\n"))
                 .now();
     }
 

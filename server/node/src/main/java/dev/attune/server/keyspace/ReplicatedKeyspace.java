@@ -16,6 +16,7 @@ import dev.attune.server.state.FullDiskRule;
 import dev.attune.server.state.FullHeapRule;
 import dev.attune.server.state.NodeThreads;
 import dev.attune.server.state.Quarantine;
+import dev.attune.server.state.ReplicaMonitor;
 import dev.attune.server.state.StateHost;
 import dev.attune.server.state.WatchLoop;
 import dev.attune.store.Command;
@@ -62,13 +63,14 @@ public final class ReplicatedKeyspace implements Keyspace {
     private final Quarantine quarantine;
     private final FullDiskRule room;
     private final FullHeapRule heap;
+    private final ReplicaMonitor replica;
     private final SharedBarrier barrier;
     private final Histogram writeTimes = new Histogram();
     private final WriteAdmission admission;
     private final ReadAdmission limitedReads;
 
     /** What may forbid a write before it is proposed. */
-    public record WriteRules(Quarantine quarantine, FullDiskRule room, FullHeapRule heap) {}
+    public record WriteRules(Quarantine quarantine, FullDiskRule room, FullHeapRule heap, ReplicaMonitor replica) {}
 
     public ReplicatedKeyspace(
             StateHost host,
@@ -88,9 +90,11 @@ public final class ReplicatedKeyspace implements Keyspace {
         this.quarantine = rules.quarantine();
         this.room = rules.room();
         this.heap = rules.heap();
+        this.replica = rules.replica();
         this.admission = new WriteAdmission(IN_FLIGHT_MAX, host.memory().writes());
         this.limitedReads = new ReadAdmission(host, host.memory(), readers);
-        this.barrier = new SharedBarrier(log, readers);
+        this.barrier = new SharedBarrier(
+                log, readers, replica.isReplica() ? ReplicaMonitor.TIMEOUT_MILLIS : SharedBarrier.TIMEOUT_MILLIS);
     }
 
     @Override
@@ -100,6 +104,7 @@ public final class ReplicatedKeyspace implements Keyspace {
         try {
             quarantine.check();
             check(command);
+            replica.requireLeader();
             encoded = CommandCodec.encode(command);
             if (encoded.length > COMMAND_BYTES_MAX)
                 throw new AttuneException(
@@ -148,6 +153,7 @@ public final class ReplicatedKeyspace implements Keyspace {
         try {
             quarantine.check();
             if (level.linearizable()) {
+                replica.requireLeader();
                 // One key is read sooner than a thread is woken; more must not hold up the others of its batch.
                 boolean quick = operation instanceof Operation.Range range
                         && range.range().isSingleKey();

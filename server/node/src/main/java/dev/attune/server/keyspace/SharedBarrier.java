@@ -14,16 +14,18 @@ import org.jspecify.annotations.Nullable;
  * last one ran, never a timer.
  */
 final class SharedBarrier {
-    private static final long WAIT_SECONDS_MAX = 5;
+    static final long TIMEOUT_MILLIS = 5_000;
 
     private final ReplicatedLog log;
     private final Executor waiters;
+    private final long timeoutMillis;
     private final Object guard = new Object();
     private @Nullable CompletableFuture<Void> next;
     private boolean running;
 
     /** @param waiters runs those who have passed, a batch in one task */
-    SharedBarrier(ReplicatedLog log, Executor waiters) {
+    SharedBarrier(ReplicatedLog log, Executor waiters, long timeoutMillis) {
+        this.timeoutMillis = timeoutMillis;
         this.waiters = waiters;
         this.log = log;
     }
@@ -33,7 +35,7 @@ final class SharedBarrier {
         CompletableFuture<Void> waiter;
         synchronized (guard) {
             if (next == null || next.isDone())
-                next = new CompletableFuture<Void>().orTimeout(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+                next = new CompletableFuture<Void>().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS);
             waiter = next.exceptionally(SharedBarrier::unavailable);
             if (running) return waiter;
             running = true;

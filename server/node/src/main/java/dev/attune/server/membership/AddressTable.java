@@ -19,7 +19,7 @@ public final class AddressTable implements AddressBook {
                 member.id(),
                 member,
                 (old, fresh) -> fresh.apiAddress().isEmpty()
-                        ? new Member(fresh.id(), fresh.peerAddress(), old.apiAddress())
+                        ? new Member(fresh.id(), fresh.peerAddress(), old.apiAddress(), old.placement())
                         : fresh);
     }
 

@@ -26,6 +26,7 @@ public final class LeaderSearch {
     private final AddressTable addresses;
     private final Member self;
     private int turns;
+    private boolean removed;
     private String reason = "";
     private String told = "";
 
@@ -37,15 +38,20 @@ public final class LeaderSearch {
         this.self = self;
     }
 
-    /** Once a second. */
-    public synchronized void turn() {
+    /**
+     * Runs once a second.
+     *
+     * @param cutOff whether this is a read replica without contact; a Raft learner remembers its last leader even then
+     */
+    public synchronized void turn(boolean cutOff) {
         LogStatus now = status.get();
         boolean unknown = now.leader()
                 .filter(leader -> addresses.addressOf(leader).isEmpty())
                 .isPresent();
         if (unknown || turns >= PATIENT_TURNS || now.role() == LogStatus.Role.REPAIRING) askForMembers();
-        if (now.leader().isPresent()) {
+        if (now.leader().isPresent() && !cutOff) {
             turns = 0;
+            removed = false;
             reason = "";
             return;
         }
@@ -73,6 +79,7 @@ public final class LeaderSearch {
             // A Raft member leaves and joins again to recover. Unlike a removed member, it keeps its address meanwhile.
             if (status.get().role() == LogStatus.Role.REPAIRING
                     && !standing.peerAddress().isEmpty()) return;
+            removed = true;
             conclude(self.id()
                     + " was removed from the cluster. To use this machine again, join"
                     + " with a new name and an empty directory: attune server --id NAME --data-dir DIR --join "
@@ -103,6 +110,11 @@ public final class LeaderSearch {
         if (told.equals(text)) return;
         told = text;
         LOG.warn("event=no-leader reason=\"{}\"", text);
+    }
+
+    /** Returns whether another node has reported that this node is not a member. */
+    public synchronized boolean isRemoved() {
+        return removed;
     }
 
     /** Why there is no leader for this member; empty while nobody could tell. */

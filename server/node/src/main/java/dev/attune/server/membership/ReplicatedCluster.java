@@ -18,7 +18,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
-import dev.attune.server.state.Quarantine;
 import dev.attune.server.state.StateHost;
 import dev.attune.storage.snapshot.CheckedSnapshotWriter;
 import dev.attune.storage.snapshot.SnapshotHeader;
@@ -34,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The cluster's operations: addresses go into the store before the log is told, so that every member can connect. */
 public final class ReplicatedCluster implements ClusterOperations {
@@ -42,7 +42,7 @@ public final class ReplicatedCluster implements ClusterOperations {
     private final PeerCalls peers;
     private final Keyspace keyspace;
     private final PeerCalls.Answers own;
-    private final Quarantine quarantine;
+    private final Supplier<Optional<String>> alarm;
     private final String networkId;
 
     public ReplicatedCluster(
@@ -51,14 +51,14 @@ public final class ReplicatedCluster implements ClusterOperations {
             PeerCalls peers,
             Keyspace keyspace,
             PeerCalls.Answers own,
-            Quarantine quarantine,
+            Supplier<Optional<String>> alarm,
             String networkId) {
         this.host = host;
         this.log = log;
         this.peers = peers;
         this.keyspace = keyspace;
         this.own = own;
-        this.quarantine = quarantine;
+        this.alarm = alarm;
         this.networkId = networkId;
     }
 
@@ -71,7 +71,7 @@ public final class ReplicatedCluster implements ClusterOperations {
                 host.revision(),
                 host.stateHash().toString(),
                 own.members(),
-                quarantine.reason().map(List::of).orElse(List.of()));
+                alarm.get().map(List::of).orElse(List.of()));
     }
 
     @Override
@@ -141,6 +141,12 @@ public final class ReplicatedCluster implements ClusterOperations {
 
     @Override
     public CompletableFuture<Void> promote(MemberId member) {
+        if (own.members().stream()
+                .anyMatch(
+                        known -> known.id().equals(member) && known.placement().replica()))
+            return CompletableFuture.failedFuture(new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    member + " is a read replica. To promote it, first restart it without --replica."));
         return change(new MembershipChange.Promote(member));
     }
 
@@ -177,8 +183,7 @@ public final class ReplicatedCluster implements ClusterOperations {
     }
 
     private CompletableFuture<Void> atLeader(
-            java.util.function.Supplier<CompletableFuture<Void>> here,
-            Function<MemberId, CompletableFuture<Void>> there) {
+            Supplier<CompletableFuture<Void>> here, Function<MemberId, CompletableFuture<Void>> there) {
         LogStatus status = log.status();
         if (status.isLeader()) return here.get();
         Optional<MemberId> leader = status.leader().filter(each -> !each.equals(status.self()));

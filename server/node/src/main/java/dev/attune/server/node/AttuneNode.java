@@ -136,6 +136,7 @@ public final class AttuneNode implements AutoCloseable {
         try {
             core = NodeCore.start(new NodeCore.Parts(
                     options.id(),
+                    options.consensus().placement().replica(),
                     data.networkId(),
                     data.openStore(),
                     options.dataDirectory(),
@@ -287,15 +288,15 @@ public final class AttuneNode implements AutoCloseable {
         SubscriptionService subscriptions =
                 ServiceWiring.mountSubscriptions(table, core, secrets, instances, rollouts, files);
         SessionServices.Fleet fleet = new SessionServices.Fleet(instances, rollouts.voters(), measuring.access());
-        SessionServices sessions = new SessionServices(
-                keys, subscriptions, this::hello, files, fleet, core::otherLeader, streams.memory());
+        SessionServices sessions =
+                new SessionServices(keys, subscriptions, this::hello, files, fleet, core.topology(), streams.memory());
         new SessionRoutes(sessions, new SessionRoutes.Gate(access.limiter()::admit, restoredClients)).mount(table);
         ServiceLoader.load(Routes.class, Routes.class.getClassLoader()).forEach(each -> each.mount(table));
         SettingsService settings = new SettingsService(reads, audit);
         Services.Host host = new Services.Host(
                 vertx,
                 streams,
-                () -> core.notReady().isEmpty(),
+                () -> core.notCurrent().isEmpty(),
                 () -> ClusterView.of(core.cluster().status()));
         return new Services(access.tokens(), signing, keys, files, changes, settings, subscriptions, instances, host);
     }
@@ -412,7 +413,7 @@ public final class AttuneNode implements AutoCloseable {
     private MemberHealth.Upkeep upkeep() {
         return new MemberHealth.Upkeep(
                 clock.millis(),
-                core.notReady().orElse(""),
+                core.notCurrent().orElse(""),
                 renewal.firstEndMillis(),
                 backups.map(BackupSchedule::state).orElse(MemberHealth.Backups.NONE),
                 Optional.of(secretKeys.keys().fingerprints()),

@@ -20,9 +20,11 @@ import dev.attune.server.keyspace.RevisionWaiters;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.HashCheck;
 import dev.attune.server.membership.LeaderSearch;
+import dev.attune.server.membership.NodeLoadCache;
 import dev.attune.server.membership.PeerCalls;
 import dev.attune.server.membership.PeerView;
 import dev.attune.server.membership.ReplicatedCluster;
+import dev.attune.server.session.SessionServices;
 import dev.attune.server.state.DiskReclaim;
 import dev.attune.server.state.FullDiskMonitor;
 import dev.attune.server.state.FullDiskRule;
@@ -30,6 +32,7 @@ import dev.attune.server.state.FullHeapRule;
 import dev.attune.server.state.HashTrail;
 import dev.attune.server.state.NodeThreads;
 import dev.attune.server.state.Quarantine;
+import dev.attune.server.state.ReplicaMonitor;
 import dev.attune.server.state.StateHost;
 import dev.attune.server.state.WatchLoop;
 import dev.attune.storage.disk.DiskRoom;
@@ -62,6 +65,8 @@ public final class NodeCore implements AutoCloseable {
     private final NodeLeases leases;
     private final ReplicatedCluster cluster;
     private final Quarantine quarantine = new Quarantine();
+    private final ReplicaMonitor replica;
+    private final NodeLoadCache loads;
     private final MemberId self;
     private final PeerCalls peers;
     private final AddressTable addresses;
@@ -86,6 +91,7 @@ public final class NodeCore implements AutoCloseable {
      */
     public record Parts(
             MemberId self,
+            boolean replica,
             String networkId,
             Store store,
             Path directory,
@@ -128,6 +134,7 @@ public final class NodeCore implements AutoCloseable {
         peers = new PeerCalls(parts.transport());
         addresses = parts.addresses();
         log = parts.log().start(host);
+        replica = new ReplicaMonitor(parts.replica(), log, System::nanoTime);
         keyspace = new ReplicatedKeyspace(
                 host,
                 log,
@@ -138,11 +145,20 @@ public final class NodeCore implements AutoCloseable {
                 new ReplicatedKeyspace.WriteRules(
                         quarantine,
                         new FullDiskRule(parts.room()),
-                        new FullHeapRule(host, FullHeapRule.indexBytesMax())));
+                        new FullHeapRule(host, FullHeapRule.indexBytesMax()),
+                        replica));
         leases = new NodeLeases(host, log, peers, clock, threads.readers());
         Answers answers = new Answers(leases, parts.addresses());
-        cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, quarantine, parts.networkId());
+        cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, this::findAlarm, parts.networkId());
+        loads = new NodeLoadCache(cluster, threads.readers());
         peers.serve(answers);
+        startBackgroundWork(parts);
+    }
+
+    private void startBackgroundWork(Parts parts) {
+        if (parts.replica())
+            threads.timer()
+                    .scheduleWithFixedDelay(replica::probe, 0, ReplicaMonitor.PROBE_MILLIS, TimeUnit.MILLISECONDS);
         watches.start();
         leases.start(threads.timer());
         followMembers(parts.addresses());
@@ -165,7 +181,7 @@ public final class NodeCore implements AutoCloseable {
     void seekLeader(Member found) {
         LeaderSearch seeking = new LeaderSearch(log::status, peers, addresses, found);
         search = Optional.of(seeking);
-        threads.timer().scheduleWithFixedDelay(seeking::turn, 1, 1, TimeUnit.SECONDS);
+        threads.timer().scheduleWithFixedDelay(() -> seeking.turn(replica.staleMillis() > 0), 1, 1, TimeUnit.SECONDS);
     }
 
     public Keyspace keyspace() {
@@ -178,6 +194,23 @@ public final class NodeCore implements AutoCloseable {
 
     public ClusterOperations cluster() {
         return cluster;
+    }
+
+    public ReplicaMonitor replica() {
+        return replica;
+    }
+
+    public NodeLoadCache loads() {
+        return loads;
+    }
+
+    private Optional<String> findAlarm() {
+        return quarantine.reason().or(replica::describeStaleness);
+    }
+
+    /** Returns why the node cannot serve current data. A read replica that is cut off is ready, but not current. */
+    Optional<String> notCurrent() {
+        return notReady().or(replica::describeStaleness);
     }
 
     /** This member's view of the log. */
@@ -205,7 +238,17 @@ public final class NodeCore implements AutoCloseable {
         if (quarantine.reason().isPresent()) return quarantine.reason();
         LogStatus status = log.status();
         if (status.role() == LogStatus.Role.REPAIRING) return Optional.of(MemberHealth.Upkeep.REPAIRING);
-        if (status.leader().isEmpty())
+        boolean removed = search.filter(LeaderSearch::isRemoved).isPresent();
+        if (replica.isReplica() && status.role() == LogStatus.Role.LEARNER && !removed) {
+            // A node writes its placement only after it has caught up.
+            boolean caughtUpBefore = addresses
+                    .find(self)
+                    .filter(own -> own.placement().replica())
+                    .isPresent();
+            if (replica.isReady(caughtUpBefore && status.leader().isEmpty())) return Optional.empty();
+            if (status.leader().isPresent()) return Optional.of("the read replica is catching up");
+        }
+        if (status.leader().isEmpty() || (removed && replica.isReplica()))
             return Optional.of("no leader"
                     + search.flatMap(LeaderSearch::reason)
                             .map(why -> ": " + why)
@@ -214,8 +257,12 @@ public final class NodeCore implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Where clients find the leader, when that is another member. */
-    Optional<String> otherLeader() {
+    SessionServices.Topology topology() {
+        return new SessionServices.Topology(this::otherLeader, loads::get, replica::staleMillis);
+    }
+
+    /** Returns the leader's API address, if the leader is another node. */
+    private Optional<String> otherLeader() {
         if (host.leading()) return Optional.empty();
         return log.status()
                 .leader()

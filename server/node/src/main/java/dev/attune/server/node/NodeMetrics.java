@@ -47,7 +47,11 @@ record NodeMetrics(
     /** Mounts the health checks and the metrics endpoint. */
     void mount(RouteTable table) {
         Executor readers = core.threads().readers();
-        new HealthRoutes(core::notReady, () -> CompletableFuture.supplyAsync(this::text, readers)).mount(table);
+        new HealthRoutes(
+                        core::notReady,
+                        core.replica()::describeStaleness,
+                        () -> CompletableFuture.supplyAsync(this::text, readers))
+                .mount(table);
     }
 
     String text() {
@@ -69,6 +73,10 @@ record NodeMetrics(
     private void log(MetricsText out) {
         LogStatus log = core.status();
         out.gauge("attune_ready", "1 while this node serves", core.notReady().isEmpty() ? 1 : 0);
+        out.gauge(
+                "attune_replica_data_age_seconds",
+                "Age of a read replica's data; 0 on other nodes",
+                core.replica().dataAgeMillis() / 1_000);
         out.gauge("attune_store_revision", "Newest revision of this node", core.revision());
         out.gauge("attune_store_keys", "Keys with retained history", core.host().inspect(Store::keyCount));
         out.gauge("attune_log_applied_index", "Highest applied log index", log.appliedIndex());

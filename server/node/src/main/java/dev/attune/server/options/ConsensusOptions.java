@@ -1,5 +1,6 @@
 package dev.attune.server.options;
 
+import dev.attune.centre.cluster.Placement;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.paxos.quorum.QuorumSystem;
 import java.time.Duration;
@@ -18,7 +19,11 @@ import java.util.TreeSet;
  *     joins as one. Paxos only
  */
 public record ConsensusOptions(
-        Engine engine, Duration electionTimeout, Optional<QuorumSystem> quorums, SortedSet<MemberId> witnesses) {
+        Engine engine,
+        Duration electionTimeout,
+        Optional<QuorumSystem> quorums,
+        SortedSet<MemberId> witnesses,
+        Placement placement) {
     public ConsensusOptions {
         witnesses = Collections.unmodifiableSortedSet(new TreeSet<>(witnesses));
         if (!witnesses.isEmpty() && engine != Engine.PAXOS)
@@ -29,7 +34,7 @@ public record ConsensusOptions(
 
     /** Without witnesses. */
     public ConsensusOptions(Engine engine, Duration electionTimeout, Optional<QuorumSystem> quorums) {
-        this(engine, electionTimeout, quorums, new TreeSet<>());
+        this(engine, electionTimeout, quorums, new TreeSet<>(), Placement.NONE);
     }
 
     /** Raft, and an election timeout of 1 s. */
@@ -39,11 +44,16 @@ public record ConsensusOptions(
 
     /** The same by other quorums. */
     public ConsensusOptions withQuorums(QuorumSystem other) {
-        return new ConsensusOptions(engine, electionTimeout, Optional.of(other), witnesses);
+        return new ConsensusOptions(engine, electionTimeout, Optional.of(other), witnesses, placement);
     }
 
     /** The same with some nodes as witnesses. */
     public ConsensusOptions withWitnesses(Collection<MemberId> some) {
-        return new ConsensusOptions(engine, electionTimeout, quorums, new TreeSet<>(some));
+        return new ConsensusOptions(engine, electionTimeout, quorums, new TreeSet<>(some), placement);
+    }
+
+    /** Returns these options with another placement. */
+    public ConsensusOptions withPlacement(Placement other) {
+        return new ConsensusOptions(engine, electionTimeout, quorums, witnesses, other);
     }
 }

@@ -55,7 +55,8 @@ public record NodeOptions(
                 .findFirst()
                 .map(Member::peerAddress)
                 .orElseGet(() -> peerListen.getHostString() + ":" + peerPort);
-        return new Member(id, peerAddress, apiAddress.orElseGet(() -> http.host() + ":" + apiPort));
+        return new Member(
+                id, peerAddress, apiAddress.orElseGet(() -> http.host() + ":" + apiPort), consensus.placement());
     }
 
     /** A node of its own on loopback, on free ports when they are 0. */

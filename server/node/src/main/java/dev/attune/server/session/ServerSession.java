@@ -57,7 +57,7 @@ final class ServerSession implements ClientFrame.Handler {
     private static final long WAITING_BYTES_MAX = 4L * SessionProtocol.SERVER_MESSAGE_BYTES_MAX;
 
     private static final long OVERLOADED_RETRY_MILLIS = 50;
-    private static final int WRITES_PER_HINT = 256;
+
     private static final short STATUS_MALFORMED = 1007;
     private static final short STATUS_POLICY = 1008;
 
@@ -67,12 +67,12 @@ final class ServerSession implements ClientFrame.Handler {
     private final String host;
     private final Principal principal;
     private final FrameOutbox outbox;
+    private final TopologyNotices notices;
     private final AtomicInteger inFlight = new AtomicInteger();
     private final ConcurrentHashMap<Long, Feed> feeds = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Long, Present> present = new ConcurrentHashMap<>();
     private boolean used;
     private boolean paused;
-    private int writes;
     private volatile boolean closed;
 
     /** What the member knows of a subscription's instance. */
@@ -96,6 +96,7 @@ final class ServerSession implements ClientFrame.Handler {
         this.principal = principal;
         this.outbox =
                 new FrameOutbox(socket, loop, this::drained, services.memory().responses());
+        this.notices = new TopologyNotices(services.topology(), outbox, socket.subProtocol());
     }
 
     void start() {
@@ -108,6 +109,7 @@ final class ServerSession implements ClientFrame.Handler {
             restored.acceptedPredecessors()
                     .ifPresent(ids -> outbox.add(ServerFrameCodec.encode(new ServerFrame.Failure(
                             SessionProtocol.PREDECESSORS_ID, ErrorCode.FAILED_PRECONDITION, ids, 0))));
+        notices.sendDue(false);
         outbox.add(ServerFrameCodec.encode(services.hello().get()));
     }
 
@@ -134,6 +136,7 @@ final class ServerSession implements ClientFrame.Handler {
             end();
             return;
         }
+        notices.sendDue(!present.isEmpty());
         if (outbox.waitingBytes() > WAITING_BYTES_PAUSE && !paused) {
             paused = true;
             socket.pause();
@@ -171,7 +174,7 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void write(ClientFrame.Write frame) {
-        countWrite();
+        notices.countWrite();
         call(frame.id(), () -> services.keys().write(principal, frame.requestId(), frame.operation()));
     }
 
@@ -204,7 +207,7 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void publish(ClientFrame.Publish frame) {
-        countWrite();
+        notices.countWrite();
         start(
                 frame.id(),
                 () -> services.memory()
@@ -242,20 +245,6 @@ final class ServerSession implements ClientFrame.Handler {
                                     new ServerFrame.Released(frame.id(), view.revision(), false, view.release()));
                         }),
                 this::answerFrame);
-    }
-
-    /** A client that writes much saves itself and two members a hop by going to the leader. */
-    private void countWrite() {
-        if (++writes % WRITES_PER_HINT != 0 || !takesLeaderHints()) return;
-        services.otherLeader()
-                .get()
-                .ifPresent(address -> outbox.add(ServerFrameCodec.encode(
-                        new ServerFrame.Failure(SessionProtocol.LEADER_HINT_ID, ErrorCode.NOT_LEADER, address, 0))));
-    }
-
-    private boolean takesLeaderHints() {
-        return SessionProtocol.SUBPROTOCOL_KEY_STATUS.equals(socket.subProtocol())
-                || SessionProtocol.SUBPROTOCOL_AS_WRITTEN.equals(socket.subProtocol());
     }
 
     private static byte[] released(long id, PublishResult done) {

@@ -7,15 +7,17 @@ import dev.attune.centre.keys.KeyService;
 import dev.attune.centre.rollouts.Voters;
 import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.session.NodeLoad;
 import dev.attune.model.session.ServerFrame;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * What sessions are a thin layer over.
  *
  * @param hello how this member introduces itself at the moment
- * @param otherLeader where clients find the leader, when that is another member
  */
 public record SessionServices(
         KeyService keys,
@@ -23,7 +25,7 @@ public record SessionServices(
         Supplier<ServerFrame.Hello> hello,
         FileService files,
         Fleet fleet,
-        Supplier<Optional<String>> otherLeader,
+        Topology topology,
         MemoryBudget memory) {
     /** Of a member that does not tell who leads. */
     public SessionServices(
@@ -32,8 +34,24 @@ public record SessionServices(
             Supplier<ServerFrame.Hello> hello,
             FileService files,
             Fleet fleet) {
-        this(keys, subscriptions, hello, files, fleet, Optional::empty, MemoryBudget.ofHeap());
+        this(
+                keys,
+                subscriptions,
+                hello,
+                files,
+                fleet,
+                new Topology(Optional::empty, List::of, () -> 0),
+                MemoryBudget.ofHeap());
     }
+
+    /**
+     * The facts by which clients choose a node.
+     *
+     * @param otherLeader the leader's API address, if the leader is another node
+     * @param staleMillis the age of the data on a read replica that is cut off, or else 0
+     */
+    public record Topology(
+            Supplier<Optional<String>> otherLeader, Supplier<List<NodeLoad>> nodes, LongSupplier staleMillis) {}
 
     /**
      * What the instances behind sessions say.

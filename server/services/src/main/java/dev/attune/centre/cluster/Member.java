@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param peerAddress {@code host:port} that other members connect to
  * @param apiAddress {@code host:port} that clients connect to; empty until the member has told it
  */
-public record Member(MemberId id, String peerAddress, String apiAddress) {
+public record Member(MemberId id, String peerAddress, String apiAddress, Placement placement) {
     private static final String FOLDER = "member/";
     private static final int VERSION = 1;
     private static final Pattern ADDRESS = Pattern.compile("\\[?([A-Za-z0-9._:%-]{1,253})]?:([0-9]{1,5})");
@@ -26,6 +26,11 @@ public record Member(MemberId id, String peerAddress, String apiAddress) {
     public Member {
         parse(peerAddress);
         if (!apiAddress.isEmpty()) parse(apiAddress);
+    }
+
+    /** Creates a member whose placement is not known. */
+    public Member(MemberId id, String peerAddress, String apiAddress) {
+        this(id, peerAddress, apiAddress, Placement.NONE);
     }
 
     /** The part of the key space that members lie in. */
@@ -45,11 +50,10 @@ public record Member(MemberId id, String peerAddress, String apiAddress) {
 
     /** The value of the record. */
     public Bytes value() {
-        return new Encoder()
-                .byteValue(VERSION)
-                .text(peerAddress)
-                .text(apiAddress)
-                .toBytes();
+        Encoder out = new Encoder().byteValue(VERSION).text(peerAddress).text(apiAddress);
+        // Earlier versions ignore these trailing fields.
+        if (!placement.equals(Placement.NONE)) out.text(placement.dataCenter()).bool(placement.replica());
+        return out.toBytes();
     }
 
     /** Reads a record. */
@@ -58,7 +62,11 @@ public record Member(MemberId id, String peerAddress, String apiAddress) {
         int version = in.byteValue();
         if (version != VERSION)
             throw new MalformedException("member version: " + version + " (expected: " + VERSION + ")");
-        return new Member(idOfKey(key), in.text(), in.text());
+        return new Member(
+                idOfKey(key),
+                in.text(),
+                in.text(),
+                in.remaining() == 0 ? Placement.NONE : new Placement(in.text(), in.bool()));
     }
 
     /** The address of a {@code host:port}, not yet looked up; fails with {@code INVALID_ARGUMENT}. */

@@ -104,7 +104,7 @@ public final class ClusterCommands {
                     MemberReport.Replica replica = each.replica();
                     table.row(
                             member.id(),
-                            member.kind(),
+                            member.describeKind(),
                             member.leader() ? "leader" : "",
                             Objects.toString(replica.behind(), ""),
                             diskFree(replica),
@@ -128,7 +128,7 @@ public final class ClusterCommands {
         for (var member : answer.members()) {
             table.row(
                     member.id(),
-                    member.kind(),
+                    member.describeKind(),
                     member.leader() ? "leader" : "",
                     orEmpty(member.peerAddress()),
                     orEmpty(member.apiAddress()));

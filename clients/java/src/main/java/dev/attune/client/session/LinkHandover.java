@@ -8,18 +8,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a session from a follower to the leader without repeating or reordering a call: the new link is opened beside the old one,
- * then new calls wait until the old link has answered its own. Safe to share between threads.
+ * Moves a session to another node without repeating or reordering a call. The new link is opened next to the old one, and new calls
+ * wait until the old link has no calls in flight. Thread-safe.
  */
-final class LeaderMove {
-    private static final long TRY_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
+final class LinkHandover {
+    private static final long TRY_EVERY_NANOS = TimeUnit.SECONDS.toNanos(8);
     private static final long HOLD_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private volatile @Nullable URI wanted;
+    /** The old node keeps listing the instance until the new one has registered it, so that a rollout does not miss it. */
+    private static final long OVERLAP_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private volatile NodeSelector.@Nullable Target wanted;
     private volatile @Nullable Link next;
     // Below: guarded by this.
     private final List<Call<?>> held = new ArrayList<>();
-    private boolean tried;
+    private NodeSelector.@Nullable Target dialed;
+    private @Nullable Link retired;
     private long sinceNanos;
 
     /** A member has named the leader. Only addresses that the program gave are ever connected to. */
@@ -27,22 +31,41 @@ final class LeaderMove {
         endpoints.stream()
                 .filter(each -> address.equalsIgnoreCase(each.getAuthority()))
                 .findFirst()
-                .ifPresent(each -> wanted = each);
+                .ifPresent(leader -> request(new NodeSelector.Target(leader, link -> true)));
+    }
+
+    void request(NodeSelector.Target target) {
+        wanted = target;
     }
 
     /** Where to connect to now; null for nowhere. */
     synchronized @Nullable URI due(long now) {
-        URI leader = wanted;
+        NodeSelector.Target target = wanted;
         wanted = null;
-        if (leader == null || (tried && now - sinceNanos < TRY_EVERY_NANOS)) return null;
-        tried = true;
+        if (target == null || (dialed != null && now - sinceNanos < TRY_EVERY_NANOS)) return null;
+        dialed = target;
         sinceNanos = now;
-        return leader;
+        return target.endpoint();
     }
 
-    /** The leader has answered on this link; false when another one waits already. */
+    /** Keeps the old link open for the overlap. */
+    synchronized void retire(Link former) {
+        closeRetired();
+        retired = former;
+    }
+
+    synchronized void closeRetiredIfDue(long now) {
+        if (now - sinceNanos > OVERLAP_NANOS) closeRetired();
+    }
+
+    synchronized void closeRetired() {
+        if (retired != null) retired.close("moved to another node");
+        retired = null;
+    }
+
+    /** Starts the handover. Returns false if another one is in progress, or if the link has reached an unsuitable node. */
     synchronized boolean begin(Link link, long now) {
-        if (next != null) return false;
+        if (next != null || dialed == null || !dialed.accepts().test(link)) return false;
         next = link;
         sinceNanos = now;
         return true;

@@ -1,0 +1,58 @@
+package dev.attune.server.session;
+
+import dev.attune.model.ErrorCode;
+import dev.attune.model.session.NodeLoad;
+import dev.attune.model.session.ServerFrame;
+import dev.attune.model.session.ServerFrameCodec;
+import dev.attune.model.session.SessionProtocol;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Tells one client which node would serve it better. The notices are failure frames that fail no call. Not thread-safe. */
+final class TopologyNotices {
+    private static final int WRITES_PER_HINT = 256;
+    private static final long NODES_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final SessionServices.Topology topology;
+    private final FrameOutbox outbox;
+    private final boolean takesLeaderHints;
+    private final boolean takesNodes;
+    private int writes;
+    private long nodesDueNanos = System.nanoTime();
+    private boolean reportedStale;
+
+    TopologyNotices(SessionServices.Topology topology, FrameOutbox outbox, @Nullable String subprotocol) {
+        this.topology = topology;
+        this.outbox = outbox;
+        this.takesNodes = SessionProtocol.SUBPROTOCOL_KEY_STATUS.equals(subprotocol);
+        this.takesLeaderHints = takesNodes || SessionProtocol.SUBPROTOCOL_AS_WRITTEN.equals(subprotocol);
+    }
+
+    /** Counts a write. A client that writes often saves a network hop by connecting to the leader. */
+    void countWrite() {
+        if (++writes % WRITES_PER_HINT != 0 || !takesLeaderHints) return;
+        topology.otherLeader()
+                .get()
+                .ifPresent(address -> send(SessionProtocol.LEADER_HINT_ID, ErrorCode.NOT_LEADER, address, 0));
+    }
+
+    /** Sends the notices that are due. It needs no timer, because a client with a subscription sends a heartbeat every second. */
+    void sendDue(boolean hasSubscription) {
+        if (!takesNodes) return;
+        long staleMillis = topology.staleMillis().getAsLong();
+        if (reportedStale != (staleMillis > 0))
+            send(SessionProtocol.DATA_AGE_ID, ErrorCode.UNAVAILABLE, "", staleMillis);
+        reportedStale = staleMillis > 0;
+        if (!hasSubscription) return;
+        List<NodeLoad> nodes = topology.nodes().get();
+        long now = System.nanoTime();
+        if (nodes.size() < 2 || now - nodesDueNanos < 0) return;
+        nodesDueNanos = now + NODES_INTERVAL_NANOS;
+        send(SessionProtocol.NODES_ID, ErrorCode.OVERLOADED, NodeLoad.format(nodes), 0);
+    }
+
+    private void send(long id, ErrorCode code, String message, long millis) {
+        outbox.add(ServerFrameCodec.encode(new ServerFrame.Failure(id, code, message, millis)));
+    }
+}

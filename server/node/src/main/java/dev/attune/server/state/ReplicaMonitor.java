@@ -1,0 +1,117 @@
+package dev.attune.server.state;
+
+import dev.attune.consensus.LogStatus;
+import dev.attune.consensus.ReplicatedLog;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks how current the data of a read replica is, by asking the leader for a read barrier at short intervals. On every other node
+ * it does nothing, and never reports stale data. Thread-safe.
+ */
+public final class ReplicaMonitor {
+    /** The interval of {@link #probe}. */
+    public static final long PROBE_MILLIS = 500;
+
+    /** A replica counts as cut off after this time. It is shorter than the SDK's start timeout, so that no start waits in vain. */
+    public static final long TIMEOUT_MILLIS = 2_000;
+
+    /** A restarted replica waits this long for the leader before it reports ready with the data on its disk. */
+    private static final long STARTUP_MILLIS = 10_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaMonitor.class);
+
+    private final boolean configured;
+    private final ReplicatedLog log;
+    private final LongSupplier nanoClock;
+    private final AtomicBoolean probing = new AtomicBoolean();
+    private volatile boolean voter;
+    private volatile boolean confirmed;
+    // When the last successful probe started; until then, when the node started.
+    private volatile long currentAtNanos;
+    private boolean loggedCutOff;
+
+    /** @param configured whether the node was started as a replica */
+    public ReplicaMonitor(boolean configured, ReplicatedLog log, LongSupplier nanoClock) {
+        this.configured = configured;
+        this.log = log;
+        this.nanoClock = nanoClock;
+        this.currentAtNanos = nanoClock.getAsLong();
+    }
+
+    /** Checks the contact with the leader. Called by the node's timer. */
+    public void probe() {
+        LogStatus status = log.status();
+        boolean votes = status.membership().voters().contains(status.self());
+        if (votes && !voter)
+            LOG.warn("event=replica-ignored reason=\"this node is a voter; remove it and join again\"");
+        voter = votes;
+        if (loggedCutOff != isCutOff()) {
+            loggedCutOff = !loggedCutOff;
+            if (loggedCutOff) LOG.warn("event=replica-cut-off");
+            else LOG.info("event=replica-current");
+        }
+        if (voter || !probing.compareAndSet(false, true)) return;
+        long started = nanoClock.getAsLong();
+        log.readBarrier()
+                .copy()
+                .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .whenComplete((index, failure) -> {
+                    if (failure == null) {
+                        currentAtNanos = started;
+                        confirmed = true;
+                    }
+                    probing.set(false);
+                });
+    }
+
+    public boolean isReplica() {
+        return configured && !voter;
+    }
+
+    /** Returns the time since the data was last known to be current, or since the start of the node. */
+    public long dataAgeMillis() {
+        return isReplica() ? TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - currentAtNanos) : 0;
+    }
+
+    /** Returns the age of the data while the replica is cut off, or else 0. */
+    public long staleMillis() {
+        long age = dataAgeMillis();
+        return age > TIMEOUT_MILLIS ? age : 0;
+    }
+
+    private boolean isCutOff() {
+        return staleMillis() > 0;
+    }
+
+    /**
+     * Returns whether the replica has data to serve.
+     *
+     * @param hasOnlyDisk whether it caught up in an earlier run, and has no leader to catch up with
+     */
+    public boolean isReady(boolean hasOnlyDisk) {
+        return confirmed || (hasOnlyDisk && dataAgeMillis() > STARTUP_MILLIS);
+    }
+
+    /** Returns a sentence with the age of the data while the replica is cut off. */
+    public Optional<String> describeStaleness() {
+        if (!isCutOff()) return Optional.empty();
+        long seconds = TimeUnit.MILLISECONDS.toSeconds(dataAgeMillis());
+        return Optional.of("This read replica is cut off from the leader. Its data is "
+                + (confirmed ? seconds + " s old." : "from before its start " + seconds + " s ago."));
+    }
+
+    /** Throws {@code UNAVAILABLE} while the replica is cut off, so that requests which need the leader do not wait for a timeout. */
+    public void requireLeader() {
+        describeStaleness().ifPresent(staleness -> {
+            throw new AttuneException(
+                    ErrorCode.UNAVAILABLE, staleness + " It serves only subscriptions and stale reads.");
+        });
+    }
+}

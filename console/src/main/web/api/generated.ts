@@ -11,6 +11,21 @@ export interface components {
             apiAddress?: string;
             witness?: boolean;
         };
+        AlertList: {
+            alerts: components["schemas"]["AlertListEntry"][];
+            /** @description The names of all alerts that were ever received. */
+            known: string[];
+        };
+        AlertListEntry: {
+            id: string;
+            name: string;
+            /** Format: int64 */
+            receivedMillis: number;
+        };
+        AlertReceipt: {
+            /** Format: int32 */
+            received: number;
+        };
         ApplicationList: {
             /** Format: int64 */
             revision: number;
@@ -56,6 +71,32 @@ export interface components {
             /** @description The hash of the last record. */
             head: string;
             problem: string;
+        };
+        BacktestResponse: {
+            policies: components["schemas"]["BacktestResponseReport"][];
+        };
+        BacktestResponseReport: {
+            policy: string;
+            /** Format: int32 */
+            ticks: number;
+            /** Format: int32 */
+            changes: number;
+            warnings: string[];
+            /** Format: double */
+            low?: number | null;
+            /** Format: double */
+            high?: number | null;
+            /** @description The number of ticks without a change, by reason. */
+            refusedOrNothing: {
+                [key: string]: number;
+            };
+            first: components["schemas"]["BacktestResponseStep"][];
+        };
+        BacktestResponseStep: {
+            time: string;
+            from: string;
+            to: string;
+            reason: string;
         };
         BrowserSessionInfo: {
             expires?: string;
@@ -149,10 +190,6 @@ export interface components {
             applications: string[];
         };
         CheckResponse: {
-            /** Format: int64 */
-            current: number;
-            /** Format: int32 */
-            approvals: number;
             keys: components["schemas"]["DiffResponseKey"][];
             /** @description The changed keys that somebody else changed since the base. */
             overwrites: components["schemas"]["DiffResponseKey"][];
@@ -167,6 +204,10 @@ export interface components {
             /** Format: int32 */
             instances: number;
             valid: boolean;
+            /** Format: int64 */
+            current: number;
+            /** Format: int32 */
+            approvals: number;
             problem?: components["schemas"]["CheckResponseViolation"];
         };
         CheckResponseFreeze: {
@@ -257,6 +298,114 @@ export interface components {
             grants?: components["schemas"]["GrantInfo"][];
             groups?: string[];
         };
+        DecisionActionResponse: {
+            policy: string;
+            /** Format: int64 */
+            decision: number;
+            /** Format: int32 */
+            approvals?: number;
+            /** Format: int32 */
+            needed?: number;
+            /**
+             * Format: int64
+             * @description 0 for none.
+             */
+            release?: number;
+            /**
+             * Format: int64
+             * @description 0 for none.
+             */
+            rollout?: number;
+        };
+        DecisionExplanation: {
+            /** Format: int64 */
+            term: number;
+            /** @description Whether a replay gives the same decision; null if none is possible. */
+            replays?: boolean | null;
+            /** @description The canonical record in Base64. */
+            record: string;
+            policy: string;
+            /** Format: int64 */
+            decision: number;
+            time: string;
+            /** Format: int64 */
+            release?: number;
+            /** Format: int64 */
+            rollout?: number;
+            then: components["schemas"]["DecisionInfoFollowUp"][];
+            outcome: string;
+            /** @description The safety check that refused; empty for none. */
+            code: string;
+            key: string;
+            from: string;
+            to: string;
+            sentence: string;
+            version: string;
+            mode: string;
+            reason: string;
+            wanted: string;
+            clamped?: string;
+            detail?: string;
+            /** Format: double */
+            acknowledged: number;
+            lastGood?: string;
+            tripped: string;
+            passed?: string[];
+            evidence: {
+                [key: string]: unknown;
+            };
+            signals?: components["schemas"]["DecisionExplanationSignal"][];
+            missing?: string;
+        };
+        DecisionExplanationReading: {
+            question: string;
+            /** Format: double */
+            value?: number | null;
+            /** Format: double */
+            coverage?: number | null;
+            /** Format: int32 */
+            instances: number;
+            missing: string;
+        };
+        DecisionExplanationSignal: {
+            name: string;
+            /** Format: double */
+            value?: number | null;
+            missing: string;
+            inputs: components["schemas"]["DecisionExplanationReading"][];
+        };
+        DecisionInfoFollowUp: {
+            what: string;
+            time: string;
+            by: string;
+            sentence: string;
+            /** Format: int64 */
+            release?: number;
+        };
+        DecisionList: {
+            decisions: components["schemas"]["DecisionListEntry"][];
+        };
+        DecisionListEntry: {
+            /** Format: int32 */
+            repeats?: number;
+            since?: string;
+            policy: string;
+            /** Format: int64 */
+            decision: number;
+            time: string;
+            /** Format: int64 */
+            release?: number;
+            /** Format: int64 */
+            rollout?: number;
+            then: components["schemas"]["DecisionInfoFollowUp"][];
+            outcome: string;
+            /** @description The safety check that refused; empty for none. */
+            code: string;
+            key: string;
+            from: string;
+            to: string;
+            sentence: string;
+        };
         DeliveryListResponse: {
             deliveries: components["schemas"]["DeliveryResponse"][];
         };
@@ -276,6 +425,22 @@ export interface components {
             error: string;
             /** @description Null unless a retry is scheduled. */
             nextAttempt?: string | null;
+        };
+        DeploymentList: {
+            deployments: components["schemas"]["DeploymentListEntry"][];
+            since?: string;
+        };
+        DeploymentListEntry: {
+            time: string;
+            text: string;
+        };
+        DeploymentRequest: {
+            version: string;
+        };
+        DeploymentResponse: {
+            version: string;
+            at: string;
+            since?: string;
         };
         Destinations: {
             destinations?: string[];
@@ -421,6 +586,7 @@ export interface components {
             file: string;
             /** Format: int64 */
             release: number;
+            time: string;
         };
         FileResponse: {
             current: boolean;
@@ -480,6 +646,23 @@ export interface components {
             /** @description Patterns of the keys that a promotion leaves alone. */
             environmentKeys?: string[];
         };
+        FlagPreviewRequest: {
+            /** @description The content of flags.json. */
+            text?: string;
+            flag?: string;
+            /** @description The user's attributes, as the text of a JSON object. */
+            context?: string;
+            /** @description current (default) or legacy */
+            bucketing?: string;
+        };
+        FlagPreviewResponse: {
+            /** @description An OpenFeature resolution reason. */
+            reason: string;
+            /** @description Absent if the application's own default applies. */
+            variant?: string;
+            /** @description The variant's value, as JSON text. */
+            value?: string;
+        };
         GrantInfo: {
             environment: string;
             application: string;
@@ -515,7 +698,7 @@ export interface components {
             percent: number;
         };
         GrayRuleRequest: {
-            /** @description If absent, only the audience changes. */
+            /** @description Without text and base64, only the audience changes. */
             text?: string;
             applications?: string[];
             /** @description IP addresses or networks, such as 10.0.0.0/8. */
@@ -527,6 +710,8 @@ export interface components {
             percent?: number;
             /** Format: int32 */
             position?: number;
+            /** @description Content that is not UTF-8, in place of text. */
+            base64?: string;
         };
         GroupList: {
             groups: components["schemas"]["GroupListEntry"][];
@@ -671,6 +856,22 @@ export interface components {
             prefix?: string;
             write?: boolean;
         };
+        KeyTimeline: {
+            entries: components["schemas"]["KeyTimelineEntry"][];
+        };
+        KeyTimelineEntry: {
+            time: string;
+            what: string;
+            by: string;
+            text: string;
+            /** Format: int64 */
+            number: number;
+            /** @description Absent if the value did not change. */
+            value?: string;
+        };
+        KillSwitchList: {
+            off: components["schemas"]["OverrideEntry"][];
+        };
         KvChangeEvent: {
             /** Format: int64 */
             revision: number;
@@ -752,6 +953,26 @@ export interface components {
             /** Format: int64 */
             ttlMillis: number;
         };
+        LogLinesReceipt: {
+            /** Format: int64 */
+            accepted: number;
+            /** Format: int64 */
+            refused: number;
+            why?: string;
+        };
+        LogTemplateList: {
+            templates: components["schemas"]["LogTemplateListEntry"][];
+            since?: string;
+        };
+        LogTemplateListEntry: {
+            id: string;
+            level: string;
+            /** Format: int64 */
+            lines: number;
+            first: string;
+            template: string;
+            examples: string[];
+        };
         LoginProvider: {
             /** @description Absent if none is configured. */
             provider?: string;
@@ -779,6 +1000,9 @@ export interface components {
             leader: boolean;
             peerAddress?: string;
             apiAddress?: string;
+            dataCenter?: string;
+            /** @description True for a learner that is a read replica. */
+            readReplica?: boolean;
         };
         MemberList: {
             members: components["schemas"]["MemberReport"][];
@@ -790,6 +1014,9 @@ export interface components {
             leader: boolean;
             peerAddress?: string;
             apiAddress?: string;
+            dataCenter?: string;
+            /** @description True for a learner that is a read replica. */
+            readReplica?: boolean;
             /** Format: int64 */
             behind?: number;
             /** Format: int64 */
@@ -823,6 +1050,32 @@ export interface components {
             newest?: string;
             problem?: string;
         };
+        MetricList: {
+            kept: components["schemas"]["MetricListEntry"][];
+            /** @description The metrics without a history. */
+            discovered: components["schemas"]["MetricListEntry"][];
+            /** Format: int32 */
+            series: number;
+            /** @description The number of samples by outcome. */
+            taken: {
+                [key: string]: number;
+            };
+            /** Format: int64 */
+            linesNotMined: number;
+            /** Format: int32 */
+            instances: number;
+            since?: string;
+        };
+        MetricListEntry: {
+            metric: string;
+            /** Format: int32 */
+            series: number;
+            /** Format: int32 */
+            instances: number;
+            kind?: string;
+            last?: string;
+            labels: string[];
+        };
         Notice: {
             /** @description file, change, rollout, instances, settings or decision */
             what: string;
@@ -844,6 +1097,22 @@ export interface components {
         };
         OpenedSession: {
             expires: string;
+        };
+        OtlpFailure: {
+            /**
+             * Format: int32
+             * @description The gRPC status code.
+             */
+            code: number;
+            message: string;
+        };
+        OtlpReceipt: {
+            partialSuccess?: components["schemas"]["OtlpReceiptPartialSuccess"];
+        };
+        OtlpReceiptPartialSuccess: {
+            rejectedDataPoints?: string;
+            rejectedLogRecords?: string;
+            errorMessage: string;
         };
         OutcomeResponse: {
             /** Format: int64 */
@@ -869,13 +1138,26 @@ export interface components {
             instances: number;
             detail: string;
         };
+        OverrideEntry: {
+            at: string;
+            by: string;
+            since: string;
+            why: string;
+            until?: string;
+        };
+        OverrideInfo: {
+            by: string;
+            since: string;
+            why: string;
+            until?: string;
+        };
         OverviewResponse: {
             /** @description healthy, alarms or no-leader */
             cluster: string;
             environments: components["schemas"]["OverviewResponseEnvironment"][];
             rollouts: components["schemas"]["RolloutInfo"][];
             changes: components["schemas"]["OverviewResponseOpenChange"][];
-            policies: unknown[];
+            policies: components["schemas"]["PolicyInfo"][];
             rejections: components["schemas"]["OverviewResponseRejectedRelease"][];
             latest: components["schemas"]["RolloutInfo"][];
         };
@@ -934,6 +1216,114 @@ export interface components {
             step: number;
             reason?: string;
         };
+        PinList: {
+            pins: components["schemas"]["OverrideEntry"][];
+        };
+        PinResponse: {
+            /**
+             * Format: int64
+             * @description The release that set the value.
+             */
+            release?: number;
+            by: string;
+            since: string;
+            why: string;
+            until?: string;
+        };
+        PolicyDescription: {
+            policy: string;
+            /** @description The policy with its preset expanded. */
+            yaml: string;
+            /** @description The metric of a goal, the trigger of a threshold, or the reward of hill climbing. */
+            expression: string;
+            /** @description below, above or track; null without a goal. */
+            direction?: string | null;
+            /** Format: double */
+            goal?: number | null;
+        };
+        PolicyInfo: {
+            environment: string;
+            application: string;
+            policy: string;
+            range?: components["schemas"]["PolicyInfoRange"];
+            /** @description Why automation is switched off; empty if it is on. */
+            off: string;
+            pinned: string;
+            /** @description Why the policy cannot decide; empty if it can. */
+            problem: string;
+            version: string;
+            owner: string;
+            mode: string;
+            method: string;
+            policyFile: string;
+            cluster: string;
+            file: string;
+            key: string;
+            strategy: string;
+            /** Format: int64 */
+            tickSeconds: number;
+            /** Format: int64 */
+            windowSeconds: number;
+            /** Format: int64 */
+            metricStepMillis: number;
+            /** Format: int64 */
+            decisions?: number;
+            value?: string;
+            lastGood?: string;
+            /** @description Why the policy only recommends; empty while it is trusted. */
+            tripped?: string;
+            goalLost?: boolean;
+            last?: components["schemas"]["PolicyInfoLast"];
+            waiting?: components["schemas"]["PolicyInfoWaiting"];
+            rollout?: components["schemas"]["PolicyInfoMoving"];
+            verifying?: components["schemas"]["PolicyInfoVerifying"];
+        };
+        PolicyInfoLast: {
+            /** Format: int64 */
+            decision: number;
+            time: string;
+            outcome: string;
+            /** @description The safety check that refused; empty for none. */
+            code: string;
+            key: string;
+            from: string;
+            to: string;
+            sentence: string;
+        };
+        PolicyInfoMoving: {
+            /** Format: int64 */
+            rollout: number;
+            /** Format: int64 */
+            decision: number;
+            from: string;
+            to: string;
+            trial: boolean;
+        };
+        PolicyInfoRange: {
+            /** Format: double */
+            min: number;
+            /** Format: double */
+            max: number;
+            /** Format: double */
+            step: number;
+            scale: string;
+        };
+        PolicyInfoVerifying: {
+            since: string;
+            before: string;
+        };
+        PolicyInfoWaiting: {
+            /** Format: int64 */
+            decision: number;
+            from: string;
+            to: string;
+            until: string;
+            approvers: string[];
+        };
+        PolicyList: {
+            policies: components["schemas"]["PolicyInfo"][];
+            problems: string[];
+        };
         Problem: {
             type: string;
             title: string;
@@ -946,6 +1336,50 @@ export interface components {
             next: string;
             /** @description Whether the request may be retried. */
             retry: string;
+        };
+        ProfileRequest: {
+            tried?: components["schemas"]["ProfileRequestTrial"][];
+        };
+        ProfileRequestTrial: {
+            /** Format: double */
+            value?: number;
+            /**
+             * Format: double
+             * @description Seconds before the request.
+             */
+            from?: number;
+            /**
+             * Format: double
+             * @description Seconds before the request.
+             */
+            to?: number;
+            instances?: string[];
+        };
+        ProfileResponse: {
+            /** Format: double */
+            gain?: number;
+            /** Format: double */
+            error?: number;
+            /** Format: double */
+            noise?: number;
+            /** Format: int32 */
+            delayTicks?: number;
+            /** Format: int32 */
+            settings?: number;
+            /** Format: double */
+            r2?: number;
+            /** Format: double */
+            spearman?: number;
+            by?: string;
+            time?: string;
+            /** @description If present, no gain fits and all other fields are absent. */
+            knee?: components["schemas"]["ProfileResponseKnee"];
+        };
+        ProfileResponseKnee: {
+            /** Format: double */
+            met: number;
+            /** Format: double */
+            missed: number;
         };
         ProgressEvent: {
             /** Format: int64 */
@@ -979,6 +1413,41 @@ export interface components {
         PurgeResponse: {
             /** Format: int64 */
             revision: number;
+        };
+        QueryResponse: {
+            expression: string;
+            byInstance?: components["schemas"]["QueryResponseInstance"][];
+            since?: string;
+            /** @description Why there is no value. */
+            missing?: string;
+            /** Format: double */
+            value?: number;
+            inputs: components["schemas"]["QueryResponseReading"][];
+            points?: components["schemas"]["QueryResponsePoint"][];
+        };
+        QueryResponseInstance: {
+            instance: string;
+            /** @description Why there is no value. */
+            missing?: string;
+            /** Format: double */
+            value?: number;
+            inputs: components["schemas"]["QueryResponseReading"][];
+            points?: components["schemas"]["QueryResponsePoint"][];
+        };
+        QueryResponsePoint: {
+            at: string;
+            /** Format: double */
+            value?: number;
+        };
+        QueryResponseReading: {
+            question: string;
+            missing?: string;
+            /** Format: double */
+            value?: number;
+            /** Format: double */
+            coverage: number;
+            /** Format: int32 */
+            instances: number;
         };
         ReleaseList: {
             /** Format: int64 */
@@ -1159,12 +1628,50 @@ export interface components {
             cluster: string;
             file: string;
         };
+        SenderList: {
+            sources: components["schemas"]["SenderListEntry"][];
+            since?: string;
+        };
+        SenderListEntry: {
+            instance: string;
+            /** @description The protocol. */
+            door: string;
+            joined: boolean;
+            last: string;
+            /** Format: int64 */
+            measurements: number;
+            /** Format: int64 */
+            lines: number;
+            /** Format: int64 */
+            refused: number;
+            why?: string;
+            releases: {
+                [key: string]: number;
+            };
+        };
         SessionEvent: {
             session: string;
         };
         SessionLink: {
             expires: string;
             code: string;
+        };
+        SignalSettingsRequest: {
+            /** @description Selectors of the series that always have a history. */
+            keep?: string[];
+            /** @description The metrics endpoints to scrape, by instance. */
+            targets?: {
+                [key: string]: string;
+            };
+            /** @description The instance label that names a metrics endpoint, such as :9464/metrics. */
+            label?: string;
+        };
+        SignalSettingsResponse: {
+            keep: string[];
+            targets: {
+                [key: string]: string;
+            };
+            label: string;
         };
         StageAssessment: {
             /** Format: int64 */
@@ -1201,6 +1708,14 @@ export interface components {
             evidence?: number;
             /** Format: double */
             margin?: number;
+            metric?: components["schemas"]["StageAssessmentMetric"];
+        };
+        StageAssessmentMetric: {
+            expression: string;
+            /** @description ratio, or plain if the change and the margin are in the metric's unit */
+            scale: string;
+            /** Format: double */
+            limit?: number;
         };
         StartRolloutRequest: {
             message?: string;
@@ -1249,6 +1764,8 @@ export interface components {
             delete?: boolean;
             /** Format: int64 */
             base?: number;
+            /** @description Content that is not UTF-8, in place of text. */
+            base64?: string;
         };
         StartRolloutRequestStage: {
             /** Format: int32 */
@@ -1426,12 +1943,18 @@ export interface components {
     pathItems: never;
 }
 export type AddMemberRequest = components['schemas']['AddMemberRequest'];
+export type AlertList = components['schemas']['AlertList'];
+export type AlertListEntry = components['schemas']['AlertListEntry'];
+export type AlertReceipt = components['schemas']['AlertReceipt'];
 export type ApplicationList = components['schemas']['ApplicationList'];
 export type AuditPage = components['schemas']['AuditPage'];
 export type AuditPageEntry = components['schemas']['AuditPageEntry'];
 export type AuditSettingsRequest = components['schemas']['AuditSettingsRequest'];
 export type AuditSettingsResponse = components['schemas']['AuditSettingsResponse'];
 export type AuditVerification = components['schemas']['AuditVerification'];
+export type BacktestResponse = components['schemas']['BacktestResponse'];
+export type BacktestResponseReport = components['schemas']['BacktestResponseReport'];
+export type BacktestResponseStep = components['schemas']['BacktestResponseStep'];
 export type BrowserSessionInfo = components['schemas']['BrowserSessionInfo'];
 export type BrowserSessionRequest = components['schemas']['BrowserSessionRequest'];
 export type CallerInfo = components['schemas']['CallerInfo'];
@@ -1455,8 +1978,19 @@ export type CompactResponse = components['schemas']['CompactResponse'];
 export type ConfigEvent = components['schemas']['ConfigEvent'];
 export type ConfigEventEntry = components['schemas']['ConfigEventEntry'];
 export type CreatedToken = components['schemas']['CreatedToken'];
+export type DecisionActionResponse = components['schemas']['DecisionActionResponse'];
+export type DecisionExplanation = components['schemas']['DecisionExplanation'];
+export type DecisionExplanationReading = components['schemas']['DecisionExplanationReading'];
+export type DecisionExplanationSignal = components['schemas']['DecisionExplanationSignal'];
+export type DecisionInfoFollowUp = components['schemas']['DecisionInfoFollowUp'];
+export type DecisionList = components['schemas']['DecisionList'];
+export type DecisionListEntry = components['schemas']['DecisionListEntry'];
 export type DeliveryListResponse = components['schemas']['DeliveryListResponse'];
 export type DeliveryResponse = components['schemas']['DeliveryResponse'];
+export type DeploymentList = components['schemas']['DeploymentList'];
+export type DeploymentListEntry = components['schemas']['DeploymentListEntry'];
+export type DeploymentRequest = components['schemas']['DeploymentRequest'];
+export type DeploymentResponse = components['schemas']['DeploymentResponse'];
 export type Destinations = components['schemas']['Destinations'];
 export type DiffResponse = components['schemas']['DiffResponse'];
 export type DiffResponseKey = components['schemas']['DiffResponseKey'];
@@ -1480,6 +2014,8 @@ export type FileNamePageEntry = components['schemas']['FileNamePageEntry'];
 export type FileResponse = components['schemas']['FileResponse'];
 export type FileSettingsRequest = components['schemas']['FileSettingsRequest'];
 export type FileSettingsResponse = components['schemas']['FileSettingsResponse'];
+export type FlagPreviewRequest = components['schemas']['FlagPreviewRequest'];
+export type FlagPreviewResponse = components['schemas']['FlagPreviewResponse'];
 export type GrantInfo = components['schemas']['GrantInfo'];
 export type GrantRequest = components['schemas']['GrantRequest'];
 export type GrantedLease = components['schemas']['GrantedLease'];
@@ -1505,6 +2041,9 @@ export type InstanceStatusFileState = components['schemas']['InstanceStatusFileS
 export type InstanceStatusKey = components['schemas']['InstanceStatusKey'];
 export type KeyGrantInfo = components['schemas']['KeyGrantInfo'];
 export type KeyGrantRequest = components['schemas']['KeyGrantRequest'];
+export type KeyTimeline = components['schemas']['KeyTimeline'];
+export type KeyTimelineEntry = components['schemas']['KeyTimelineEntry'];
+export type KillSwitchList = components['schemas']['KillSwitchList'];
 export type KvChangeEvent = components['schemas']['KvChangeEvent'];
 export type KvChangeEventEntry = components['schemas']['KvChangeEventEntry'];
 export type KvDeleteResponse = components['schemas']['KvDeleteResponse'];
@@ -1517,6 +2056,9 @@ export type LeaseInfoKey = components['schemas']['LeaseInfoKey'];
 export type LeaseList = components['schemas']['LeaseList'];
 export type LeaseRenewal = components['schemas']['LeaseRenewal'];
 export type LeaseRequest = components['schemas']['LeaseRequest'];
+export type LogLinesReceipt = components['schemas']['LogLinesReceipt'];
+export type LogTemplateList = components['schemas']['LogTemplateList'];
+export type LogTemplateListEntry = components['schemas']['LogTemplateListEntry'];
 export type LoginProvider = components['schemas']['LoginProvider'];
 export type LoginRequest = components['schemas']['LoginRequest'];
 export type LoginResponse = components['schemas']['LoginResponse'];
@@ -1525,11 +2067,18 @@ export type MemberInfo = components['schemas']['MemberInfo'];
 export type MemberList = components['schemas']['MemberList'];
 export type MemberReport = components['schemas']['MemberReport'];
 export type MemberReportBackups = components['schemas']['MemberReportBackups'];
+export type MetricList = components['schemas']['MetricList'];
+export type MetricListEntry = components['schemas']['MetricListEntry'];
 export type Notice = components['schemas']['Notice'];
 export type NoticeEvent = components['schemas']['NoticeEvent'];
 export type OpenedSession = components['schemas']['OpenedSession'];
+export type OtlpFailure = components['schemas']['OtlpFailure'];
+export type OtlpReceipt = components['schemas']['OtlpReceipt'];
+export type OtlpReceiptPartialSuccess = components['schemas']['OtlpReceiptPartialSuccess'];
 export type OutcomeResponse = components['schemas']['OutcomeResponse'];
 export type OutcomeResponseKey = components['schemas']['OutcomeResponseKey'];
+export type OverrideEntry = components['schemas']['OverrideEntry'];
+export type OverrideInfo = components['schemas']['OverrideInfo'];
 export type OverviewResponse = components['schemas']['OverviewResponse'];
 export type OverviewResponseEnvironment = components['schemas']['OverviewResponseEnvironment'];
 export type OverviewResponseOpenChange = components['schemas']['OverviewResponseOpenChange'];
@@ -1538,10 +2087,28 @@ export type ParticipantReport = components['schemas']['ParticipantReport'];
 export type ParticipantReportFileState = components['schemas']['ParticipantReportFileState'];
 export type ParticipantReportKey = components['schemas']['ParticipantReportKey'];
 export type ParticipantReportVote = components['schemas']['ParticipantReportVote'];
+export type PinList = components['schemas']['PinList'];
+export type PinResponse = components['schemas']['PinResponse'];
+export type PolicyDescription = components['schemas']['PolicyDescription'];
+export type PolicyInfo = components['schemas']['PolicyInfo'];
+export type PolicyInfoLast = components['schemas']['PolicyInfoLast'];
+export type PolicyInfoMoving = components['schemas']['PolicyInfoMoving'];
+export type PolicyInfoRange = components['schemas']['PolicyInfoRange'];
+export type PolicyInfoVerifying = components['schemas']['PolicyInfoVerifying'];
+export type PolicyInfoWaiting = components['schemas']['PolicyInfoWaiting'];
+export type PolicyList = components['schemas']['PolicyList'];
 export type Problem = components['schemas']['Problem'];
+export type ProfileRequest = components['schemas']['ProfileRequest'];
+export type ProfileRequestTrial = components['schemas']['ProfileRequestTrial'];
+export type ProfileResponse = components['schemas']['ProfileResponse'];
+export type ProfileResponseKnee = components['schemas']['ProfileResponseKnee'];
 export type ProgressEvent = components['schemas']['ProgressEvent'];
 export type PublishResponse = components['schemas']['PublishResponse'];
 export type PurgeResponse = components['schemas']['PurgeResponse'];
+export type QueryResponse = components['schemas']['QueryResponse'];
+export type QueryResponseInstance = components['schemas']['QueryResponseInstance'];
+export type QueryResponsePoint = components['schemas']['QueryResponsePoint'];
+export type QueryResponseReading = components['schemas']['QueryResponseReading'];
 export type ReleaseList = components['schemas']['ReleaseList'];
 export type ReleaseListEntry = components['schemas']['ReleaseListEntry'];
 export type RetentionResponse = components['schemas']['RetentionResponse'];
@@ -1559,11 +2126,16 @@ export type RotationResponseEntry = components['schemas']['RotationResponseEntry
 export type SavedChannelResponse = components['schemas']['SavedChannelResponse'];
 export type SearchResponse = components['schemas']['SearchResponse'];
 export type SearchResponseHit = components['schemas']['SearchResponseHit'];
+export type SenderList = components['schemas']['SenderList'];
+export type SenderListEntry = components['schemas']['SenderListEntry'];
 export type SessionEvent = components['schemas']['SessionEvent'];
 export type SessionLink = components['schemas']['SessionLink'];
+export type SignalSettingsRequest = components['schemas']['SignalSettingsRequest'];
+export type SignalSettingsResponse = components['schemas']['SignalSettingsResponse'];
 export type StageAssessment = components['schemas']['StageAssessment'];
 export type StageAssessmentApplication = components['schemas']['StageAssessmentApplication'];
 export type StageAssessmentCheck = components['schemas']['StageAssessmentCheck'];
+export type StageAssessmentMetric = components['schemas']['StageAssessmentMetric'];
 export type StartRolloutRequest = components['schemas']['StartRolloutRequest'];
 export type StartRolloutRequestDeadlines = components['schemas']['StartRolloutRequestDeadlines'];
 export type StartRolloutRequestEdit = components['schemas']['StartRolloutRequestEdit'];

@@ -22,7 +22,14 @@ import java.util.Map;
  */
 public final class CliTraining {
     private static final List<String> COMMANDS = List.of(
-            "--help", "get a/b/c", "get a/b/c -o json", "list a/b", "history a/b/c", "delete a/b/c", "get --unknown");
+            "--help",
+            "get a/b/c",
+            "get a/b/c -o json",
+            "list a/b",
+            "history a/b/c",
+            "delete a/b/c",
+            "cluster transfer a",
+            "get --unknown");
     private static final String RESPONSE = "HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n{\"a\":[1,true,\"text\"]}";
 
     private CliTraining() {}

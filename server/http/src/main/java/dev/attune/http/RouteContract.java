@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies, statuses and headers that a route declares. Every route can also return a problem document. */
+/** The bodies, statuses and headers that a route declares. Failures are problem documents unless it declares {@link #FAILURE}. */
 public record RouteContract(List<Content> requests, List<Response> responses, List<ApiHeader> headers) {
+    /** Stands for every error status. */
+    public static final int FAILURE = 0;
+
     static final RouteContract NONE = new RouteContract(List.of(), List.of(), List.of());
 
     public RouteContract {

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Locale;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** JSON in and out. What it writes cannot drive a terminal and still parses to the same values. */
@@ -60,17 +59,6 @@ public final class CliJson {
     /** Converts a record, or a list or map of records, to JSON. */
     public static JsonNode tree(Object value) {
         return MAPPER.valueToTree(value);
-    }
-
-    /** A list or an object in a cell of a table: {@code a,b} or {@code a=1,b=2}. */
-    public static String words(JsonNode node) {
-        var words = new StringJoiner(",");
-        if (node.isObject())
-            node.properties()
-                    .forEach(each ->
-                            words.add(each.getKey() + "=" + each.getValue().asText()));
-        else node.forEach(each -> words.add(each.asText()));
-        return words.toString();
     }
 
     /** One line. */

@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The effect that releasing a content would have. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CheckResponse(
-        @JsonUnwrapped Validity validity,
-        long current,
-        int approvals,
+        @JsonUnwrapped Summary summary,
         List<DiffResponse.Key> keys,
         @JsonPropertyDescription("The changed keys that somebody else changed since the base.")
                 List<DiffResponse.Key> overwrites,
@@ -20,9 +18,9 @@ public record CheckResponse(
         @Nullable Policy policy,
         @JsonPropertyDescription("The rollout that is changing the file.") @Nullable Long rollout,
         int instances) {
-    /** Whether the content would be accepted. */
+    /** Whether the content would be accepted, the release that it would follow, and the approvals that it needs. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Validity(boolean valid, @Nullable Violation problem) {}
+    public record Summary(boolean valid, long current, int approvals, @Nullable Violation problem) {}
 
     /** The reason for a refusal. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

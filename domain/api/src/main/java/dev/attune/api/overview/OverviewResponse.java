@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.tuning.PolicyInfo;
 import java.util.List;
 
 /** Everything that is in progress or waits for a person. */
@@ -12,7 +13,7 @@ public record OverviewResponse(
         List<Environment> environments,
         List<RolloutInfo> rollouts,
         List<OpenChange> changes,
-        List<Object> policies,
+        List<PolicyInfo> policies,
         List<RejectedRelease> rejections,
         List<RolloutInfo> latest) {
     /** An environment. */

@@ -1,6 +1,7 @@
 package dev.attune.autopilot.otlp;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.problem.Problem;
+import dev.attune.api.signals.OtlpFailure;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.RpcStatus;
@@ -13,13 +14,11 @@ final class OtlpFailures {
     private OtlpFailures() {}
 
     static Reply told(Reply problem, @Nullable String contentType) {
-        JsonNode known = Json.tree(problem.body());
-        int number = RpcStatus.number(ErrorCode.valueOf(known.path("code").asText()));
-        String message = known.path("detail").asText();
+        Problem known = Json.read(problem.body(), Problem.class);
+        int number = RpcStatus.number(ErrorCode.valueOf(known.code()));
+        String message = known.detail();
         if (contentType != null && contentType.startsWith(OtlpRoutes.JSON))
-            return problem.body(
-                    OtlpRoutes.JSON,
-                    Json.write(Json.object().put("code", number).put("message", message)));
+            return problem.body(OtlpRoutes.JSON, Json.write(new OtlpFailure(number, message)));
         return problem.body(OtlpRoutes.PROTOBUF, Bytes.wrap(RpcStatus.bytes(number, message, null)));
     }
 }

@@ -1,17 +1,19 @@
 package dev.attune.autopilot.otlp;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.attune.access.Permission;
+import dev.attune.api.signals.OtlpFailure;
+import dev.attune.api.signals.OtlpReceipt;
 import dev.attune.autopilot.signals.IngestResult;
 import dev.attune.autopilot.signals.SignalService;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Credential;
 import dev.attune.http.Facade;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
+import dev.attune.http.RouteContract;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.http.memory.MemoryBudget;
@@ -57,7 +59,7 @@ public final class OtlpRoutes implements Routes {
     public void mount(RouteTable table) {
         table.facade(new Facade("otlp", "/v1/", true, Credential.BEARER, OtlpFailures::told));
         table.add(
-                Route.post(
+                declareBodies(Route.post(
                                 "/v1/metrics",
                                 Permission.KNOWN,
                                 "exportMetrics",
@@ -65,12 +67,11 @@ public final class OtlpRoutes implements Routes {
                                         request,
                                         ExportMetricsServiceRequest.newBuilder(),
                                         OtlpRoutes::metrics,
-                                        OtlpRoutes::metricsAnswer))
-                        .body(Route.BODY_BYTES_CAP)
+                                        OtlpRoutes::metricsAnswer)))
                         .summary(
                                 "OpenTelemetry metrics (protobuf or JSON, also gzip) of instances that this token may report for."));
         table.add(
-                Route.post(
+                declareBodies(Route.post(
                                 "/v1/logs",
                                 Permission.KNOWN,
                                 "exportLogs",
@@ -78,10 +79,20 @@ public final class OtlpRoutes implements Routes {
                                         request,
                                         ExportLogsServiceRequest.newBuilder(),
                                         OtlpRoutes::logs,
-                                        OtlpRoutes::logsAnswer))
-                        .body(Route.BODY_BYTES_CAP)
+                                        OtlpRoutes::logsAnswer)))
                         .summary(
                                 "OpenTelemetry logs (protobuf or JSON, also gzip) of instances that this token may report for."));
+    }
+
+    private static Route declareBodies(Route route) {
+        return route.body(Route.BODY_BYTES_CAP)
+                .accepts(PROTOBUF)
+                .accepts(JSON)
+                .returns(200, PROTOBUF)
+                .returns(200, OtlpReceipt.class)
+                .returns(RouteContract.FAILURE, PROTOBUF)
+                .returns(RouteContract.FAILURE, OtlpFailure.class)
+                .headers(ApiHeader.ENVIRONMENT, ApiHeader.CONTENT_ENCODING);
     }
 
     /** Reads a message of one kind. */
@@ -160,15 +171,10 @@ public final class OtlpRoutes implements Routes {
     }
 
     private static Reply json(Refusals refusals, Function<Refusals, Message> answer) {
-        ObjectNode json = Json.object();
-        String count = answer.apply(refusals) instanceof ExportLogsServiceResponse
-                ? "rejectedLogRecords"
-                : "rejectedDataPoints";
-        if (refusals.count > 0)
-            json.putObject("partialSuccess")
-                    .put(count, Long.toString(refusals.count))
-                    .put("errorMessage", refusals.why);
-        return Reply.json(200, json);
+        boolean logs = answer.apply(refusals) instanceof ExportLogsServiceResponse;
+        String count = Long.toString(refusals.count);
+        var rejected = new OtlpReceipt.PartialSuccess(logs ? null : count, logs ? count : null, refusals.why);
+        return Reply.json(200, new OtlpReceipt(refusals.count > 0 ? rejected : null));
     }
 
     private static Received metrics(Message message, Senders senders) {

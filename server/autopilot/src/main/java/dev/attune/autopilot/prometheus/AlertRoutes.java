@@ -2,6 +2,8 @@ package dev.attune.autopilot.prometheus;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.signals.AlertList;
+import dev.attune.api.signals.AlertReceipt;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.http.Json;
@@ -22,18 +24,18 @@ public final class AlertRoutes implements Routes {
         this.alerts = alerts;
     }
 
-    /** The response to a notification. It has no names, because the sender may lack the permission to read. */
-    record AlertReceipt(int received) {}
-
     @Override
     public void mount(RouteTable table) {
         table.add(
                 Route.post(PATH, Permission.PUBLISH, "receiveAlerts", this::receive)
                         .needs(Verb.REPORT)
+                        .accepts("application/json")
+                        .returns(200, AlertReceipt.class)
                         .summary(
                                 "Receives the webhook of an Alertmanager. Firing alerts can fail guards and trigger policies."));
         table.add(Route.get(PATH, Permission.READ, "listAlerts", this::list)
                 .needs(Verb.READ)
+                .returns(200, AlertList.class)
                 .summary("Lists the firing alerts of an application."));
     }
 
@@ -45,10 +47,19 @@ public final class AlertRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> list(Request request) {
-        return alerts.list(request.principal(), scope(request)).thenApply(firing -> Reply.json(200, firing));
+        return alerts.list(request.principal(), scope(request))
+                .thenApply(firing -> Reply.json(200, toResponse(firing)));
     }
 
     private static SignalScope scope(Request request) {
         return FileRequests.checked(() -> new SignalScope(request.path("env"), request.path("app")));
+    }
+
+    private static AlertList toResponse(FiringAlerts firing) {
+        return new AlertList(
+                firing.alerts().stream()
+                        .map(each -> new AlertList.Entry(each.id(), each.name(), each.receivedMillis()))
+                        .toList(),
+                firing.known());
     }
 }

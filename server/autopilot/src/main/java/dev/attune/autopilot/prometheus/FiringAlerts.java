@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The firing alerts of one application, as they are stored and as the API returns them.
+ * The firing alerts of one application, as they are stored.
  *
  * @param known the names of the alerts that were ever received, oldest first
  */

@@ -1,13 +1,17 @@
 package dev.attune.autopilot.signals;
 
+import static dev.attune.api.ApiValues.emptyToNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
+import dev.attune.api.signals.LogLinesReceipt;
+import dev.attune.api.signals.OtlpFailure;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
+import dev.attune.http.RouteContract;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
@@ -43,6 +47,10 @@ public final class LogLineRoutes implements Routes {
                 .query("environment", "of lines without env")
                 .query("application", "of lines without app")
                 .query("instance", "of lines without instance")
+                .accepts("application/x-ndjson")
+                .returns(200, LogLinesReceipt.class)
+                .returns(RouteContract.FAILURE, "application/x-protobuf")
+                .returns(RouteContract.FAILURE, OtlpFailure.class)
                 .summary("Log lines, one JSON object a line, of instances that this token may report for."));
     }
 
@@ -73,12 +81,11 @@ public final class LogLineRoutes implements Routes {
                     List<SignalBatch> batches = new ArrayList<>();
                     read.bySource.forEach((source, lines) -> batches.add(new SignalBatch(source, List.of(), lines)));
                     return signals.take(caller, batches, request.body().size()).thenApply(taken -> {
-                        ObjectNode json = Json.object()
-                                .put("accepted", taken.lines())
-                                .put("refused", read.refused + taken.linesRefused());
                         if (taken.linesRefused() > 0) read.why = "too old, too new, or of no instance";
-                        if (!read.why.isEmpty()) json.put("why", read.why);
-                        return Reply.json(200, json);
+                        return Reply.json(
+                                200,
+                                new LogLinesReceipt(
+                                        taken.lines(), read.refused + taken.linesRefused(), emptyToNull(read.why)));
                     });
                 });
     }

@@ -1,8 +1,17 @@
 package dev.attune.autopilot.signals;
 
+import static dev.attune.api.ApiValues.emptyToNull;
+import static dev.attune.api.ApiValues.time;
+import static dev.attune.api.ApiValues.timeOrNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.signals.DeploymentList;
+import dev.attune.api.signals.DeploymentResponse;
+import dev.attune.api.signals.LogTemplateList;
+import dev.attune.api.signals.MetricList;
+import dev.attune.api.signals.QueryResponse;
+import dev.attune.api.signals.SenderList;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -13,11 +22,13 @@ import dev.attune.tuning.expression.ExpressionException;
 import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.signal.Quality;
-import dev.attune.tuning.signal.SampleOutcome;
+import dev.attune.tuning.signal.Reading;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +62,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         JsonNode asked = Json.tree(question);
         SignalScope scope = new SignalScope(
                 asked.path("environment").asText(), asked.path("application").asText());
-        ObjectNode answer =
+        Object answer =
                 switch (asked.path("ask").asText()) {
                     case "list" -> list(scope);
                     case "query" -> query(scope, asked);
@@ -61,27 +72,25 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
                     case "deployments" -> deployments(scope);
                     default -> other(scope, asked);
                 };
-        long since = signals.sinceMillis(scope);
-        if (since != Long.MAX_VALUE) answer.put("since", time(since));
         return Json.write(answer);
     }
 
-    private ObjectNode deployed(SignalScope scope, String version) {
+    private DeploymentResponse deployed(SignalScope scope, String version) {
         long now = node.clock().millis();
         if (!signals.deployed(scope, version, now))
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "Signals are kept of " + LeaderSignalStore.APPLICATIONS_MAX + " applications already, and not of "
                             + scope + ".");
-        return Json.object().put("version", version).put("at", time(now));
+        return new DeploymentResponse(version, time(now), since(scope));
     }
 
-    private ObjectNode deployments(SignalScope scope) {
-        ObjectNode json = Json.object();
-        ArrayNode all = json.putArray("deployments");
-        for (Deployments.Deployment each : signals.application(scope).deployments())
-            all.addObject().put("time", time(each.atMillis())).put("text", each.what());
-        return json;
+    private DeploymentList deployments(SignalScope scope) {
+        return new DeploymentList(
+                signals.application(scope).deployments().stream()
+                        .map(each -> new DeploymentList.Entry(time(each.atMillis()), each.what()))
+                        .toList(),
+                since(scope));
     }
 
     /** Has questions of a kind answered by somebody else. */
@@ -96,8 +105,9 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         return answer.apply(scope, asked);
     }
 
-    private static String time(long millis) {
-        return Instant.ofEpochMilli(millis).toString();
+    private @Nullable String since(SignalScope scope) {
+        long since = signals.sinceMillis(scope);
+        return since == Long.MAX_VALUE ? null : time(since);
     }
 
     /** Series of one metric, put together. */
@@ -109,36 +119,31 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         final TreeSet<String> labels = new TreeSet<>();
     }
 
-    private ObjectNode list(SignalScope scope) {
+    private MetricList list(SignalScope scope) {
         long now = node.clock().millis();
         AppSignals app = signals.application(scope);
-        ObjectNode json = Json.object();
-        app.<Void>ask(store -> {
+        long linesNotMined = app.linesNotMined();
+        int instances = node.roster().connected(scope).size();
+        String since = since(scope);
+        return app.ask(store -> {
             Map<String, Metric> metrics = new TreeMap<>();
             for (SignalStore.Kept each : store.kept()) {
                 Metric metric = metrics.computeIfAbsent(each.series().metric(), none -> new Metric());
                 metric.kind = each.kind().name().toLowerCase(Locale.ROOT);
                 add(metric, each.series().instance(), each.series().labels().keySet(), each.lastAtMillis());
             }
-            ArrayNode kept = json.putArray("kept");
-            metrics.forEach((name, metric) -> show(kept.addObject(), name, metric));
+            List<MetricList.Entry> kept = toEntries(metrics, metrics.size());
             metrics.clear();
             for (SignalStore.Discovered each : store.discovered(now)) {
                 Metric metric = metrics.computeIfAbsent(each.series().metric(), none -> new Metric());
                 add(metric, each.series().instance(), each.series().labels().keySet(), each.atMillis());
             }
-            ArrayNode discovered = json.putArray("discovered");
-            metrics.forEach((name, metric) -> {
-                if (discovered.size() < SHOWN_MAX) show(discovered.addObject(), name, metric);
-            });
-            ObjectNode fates = json.put("series", store.seriesCount()).putObject("taken");
-            for (Map.Entry<SampleOutcome, Long> each : store.admissions().entrySet())
-                fates.put(each.getKey().name().toLowerCase(Locale.ROOT), each.getValue());
-            return null;
+            Map<String, Long> taken = new LinkedHashMap<>();
+            store.admissions()
+                    .forEach((outcome, count) -> taken.put(outcome.name().toLowerCase(Locale.ROOT), count));
+            return new MetricList(
+                    kept, toEntries(metrics, SHOWN_MAX), store.seriesCount(), taken, linesNotMined, instances, since);
         });
-        json.put("linesNotMined", app.linesNotMined());
-        json.put("instances", node.roster().connected(scope).size());
-        return json;
     }
 
     private static void add(Metric metric, String instance, Iterable<String> labels, long atMillis) {
@@ -148,15 +153,22 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         labels.forEach(metric.labels::add);
     }
 
-    private static void show(ObjectNode json, String name, Metric metric) {
-        json.put("metric", name).put("series", metric.series).put("instances", metric.instances.size());
-        if (!metric.kind.isEmpty()) json.put("kind", metric.kind);
-        if (metric.lastMillis > 0) json.put("last", time(metric.lastMillis));
-        ArrayNode labels = json.putArray("labels");
-        metric.labels.forEach(labels::add);
+    private static List<MetricList.Entry> toEntries(Map<String, Metric> metrics, int limit) {
+        List<MetricList.Entry> entries = new ArrayList<>();
+        metrics.forEach((name, metric) -> {
+            if (entries.size() < limit)
+                entries.add(new MetricList.Entry(
+                        name,
+                        metric.series,
+                        metric.instances.size(),
+                        emptyToNull(metric.kind),
+                        timeOrNull(metric.lastMillis),
+                        List.copyOf(metric.labels)));
+        });
+        return entries;
     }
 
-    private ObjectNode query(SignalScope scope, JsonNode asked) {
+    private QueryResponse query(SignalScope scope, JsonNode asked) {
         String text = asked.path("expression").asText();
         long window = asked.path("windowMillis").asLong(0);
         int points = Math.max(0, Math.min(POINTS_MAX, asked.path("points").asInt(0)));
@@ -164,24 +176,20 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         long now = node.clock().millis();
         signals.want(scope, "tile/" + text, expression.selectors(), now + TILE_MILLIS);
         boolean alone = asked.path("by").asText("").equals("instance");
+        String since = since(scope);
         return signals.ask(scope, now, view -> {
             // People want to see what one instance says, too.
             Quality quality = new Quality(Quality.DEFAULT.coverageMin(), 1);
             SignalQuery query = new SignalQuery(view.store(), view.fleet(), quality, now);
-            ObjectNode json = Json.object().put("expression", text);
-            put(json, expression.evaluate(query, Facts.NONE));
-            chart(json, expression, query, window, points);
-            if (alone) {
-                ArrayNode each = json.putArray("byInstance");
-                for (String id : instances(view, expression)) {
-                    if (each.size() * Math.max(1, points) >= EVALUATIONS_MAX) break;
-                    SignalQuery one = query.onInstance(id);
-                    ObjectNode row = each.addObject().put("instance", id);
-                    put(row, expression.evaluate(one, Facts.NONE));
-                    chart(row, expression, one, window, points);
-                }
+            QueryResponse.Result total = evaluate(expression, query, window, points);
+            if (!alone) return new QueryResponse(text, total, null, since);
+            List<QueryResponse.Instance> byInstance = new ArrayList<>();
+            for (String id : instances(view, expression)) {
+                if (byInstance.size() * Math.max(1, points) >= EVALUATIONS_MAX) break;
+                byInstance.add(
+                        new QueryResponse.Instance(id, evaluate(expression, query.onInstance(id), window, points)));
             }
-            return json;
+            return new QueryResponse(text, total, byInstance, since);
         });
     }
 
@@ -196,29 +204,34 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         return instances;
     }
 
-    private static void put(ObjectNode json, Evaluation evaluation) {
-        if (evaluation.isMissing()) json.put("missing", evaluation.missing());
-        else json.put("value", evaluation.value());
-        ArrayNode inputs = json.putArray("inputs");
-        for (Evaluation.Input each : evaluation.inputs()) {
-            ObjectNode input = inputs.addObject().put("question", each.question());
-            if (each.reading().isMissing()) input.put("missing", each.reading().missing());
-            else input.put("value", each.reading().value());
-            input.put("coverage", each.reading().coverage())
-                    .put("instances", each.reading().instances());
-        }
+    private static QueryResponse.Result evaluate(Expression expression, SignalQuery query, long window, int points) {
+        Evaluation now = expression.evaluate(query, Facts.NONE);
+        return new QueryResponse.Result(
+                now.isMissing() ? now.missing() : null,
+                now.isMissing() ? null : now.value(),
+                now.inputs().stream().map(SignalAnswers::toReading).toList(),
+                points == 0 || window < query.steps().millis() ? null : chart(expression, query, window, points));
     }
 
-    private static void chart(ObjectNode json, Expression expression, SignalQuery query, long window, int points) {
-        if (points == 0 || window < query.steps().millis()) return;
-        ArrayNode values = json.putArray("points");
+    private static QueryResponse.Reading toReading(Evaluation.Input input) {
+        Reading reading = input.reading();
+        return new QueryResponse.Reading(
+                input.question(),
+                reading.isMissing() ? reading.missing() : null,
+                reading.isMissing() ? null : reading.value(),
+                reading.coverage(),
+                reading.instances());
+    }
+
+    private static List<QueryResponse.Point> chart(Expression expression, SignalQuery query, long window, int points) {
+        List<QueryResponse.Point> values = new ArrayList<>();
         long between = Math.max(query.steps().millis(), window / points);
         long newest = query.steps().roundDown(query.nowMillis());
         for (long at = newest - (points - 1) * between; at <= newest; at += between) {
             Evaluation each = expression.evaluate(query.at(at), Facts.NONE);
-            ObjectNode point = values.addObject().put("at", time(at));
-            if (!each.isMissing()) point.put("value", each.value());
+            values.add(new QueryResponse.Point(time(at), each.isMissing() ? null : each.value()));
         }
+        return values;
     }
 
     private Expression compile(String text) {
@@ -243,39 +256,35 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         return made;
     }
 
-    private ObjectNode templates(SignalScope scope, String level) {
-        ObjectNode json = Json.object();
-        ArrayNode all = json.putArray("templates");
+    private LogTemplateList templates(SignalScope scope, String level) {
+        List<LogTemplateList.Entry> all = new ArrayList<>();
         for (AppSignals.Levelled each : signals.application(scope).templates()) {
             if (!level.isEmpty() && !level.equals(each.level())) continue;
-            ObjectNode one = all.addObject()
-                    .put("id", each.template().id())
-                    .put("level", each.level())
-                    .put("lines", each.template().lines())
-                    .put("first", time(each.template().firstMillis()))
-                    .put("template", each.template().text());
-            ArrayNode examples = one.putArray("examples");
-            each.template().examples().forEach(examples::add);
+            var template = each.template();
+            all.add(new LogTemplateList.Entry(
+                    template.id(),
+                    each.level(),
+                    template.lines(),
+                    time(template.firstMillis()),
+                    template.text(),
+                    List.copyOf(template.examples())));
         }
-        return json;
+        return new LogTemplateList(all, since(scope));
     }
 
-    private ObjectNode sources(SignalScope scope) {
-        ObjectNode json = Json.object();
-        ArrayNode all = json.putArray("sources");
-        for (SenderStatus each : signals.application(scope).sources()) {
-            ObjectNode one = all.addObject()
-                    .put("instance", each.instance())
-                    .put("door", each.door())
-                    .put("joined", each.joined())
-                    .put("last", time(each.lastMillis()))
-                    .put("measurements", each.measurements())
-                    .put("lines", each.lines())
-                    .put("refused", each.refused());
-            if (!each.why().isEmpty()) one.put("why", each.why());
-            ObjectNode releases = one.putObject("releases");
-            node.roster().inForce(scope, each.instance()).forEach(releases::put);
-        }
-        return json;
+    private SenderList sources(SignalScope scope) {
+        List<SenderList.Entry> all = new ArrayList<>();
+        for (SenderStatus each : signals.application(scope).sources())
+            all.add(new SenderList.Entry(
+                    each.instance(),
+                    each.door(),
+                    each.joined(),
+                    time(each.lastMillis()),
+                    each.measurements(),
+                    each.lines(),
+                    each.refused(),
+                    emptyToNull(each.why()),
+                    node.roster().inForce(scope, each.instance())));
+        return new SenderList(all, since(scope));
     }
 }

@@ -2,6 +2,13 @@ package dev.attune.autopilot.signals;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.signals.DeploymentList;
+import dev.attune.api.signals.DeploymentRequest;
+import dev.attune.api.signals.DeploymentResponse;
+import dev.attune.api.signals.LogTemplateList;
+import dev.attune.api.signals.MetricList;
+import dev.attune.api.signals.QueryResponse;
+import dev.attune.api.signals.SenderList;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
@@ -36,6 +43,7 @@ public final class SignalRoutes implements Routes {
                                 "listSignals",
                                 request -> told(signals.metrics(request.principal(), scope(request))))
                         .needs(Verb.READ)
+                        .returns(200, MetricList.class)
                         .summary(
                                 "The metrics of an application: those kept in steps, those only heard of, and what was dropped."));
         table.add(Route.get(SIGNALS + "/query", Permission.READ, "querySignals", this::query)
@@ -44,6 +52,7 @@ public final class SignalRoutes implements Routes {
                 .query("seconds", "how far a chart goes back; 600 when absent")
                 .query("points", "how many points the chart has; 0 when absent")
                 .query("by", "instance, to have each one's value as well")
+                .returns(200, QueryResponse.class)
                 .summary("Evaluates an expression now; its series are kept for an hour from then on."));
         table.add(Route.get(
                         SIGNALS + "/templates",
@@ -55,6 +64,7 @@ public final class SignalRoutes implements Routes {
                                 request.query("level").orElse("").toUpperCase(Locale.ROOT))))
                 .needs(Verb.READ)
                 .query("level", "only those of this level, as in ERROR")
+                .returns(200, LogTemplateList.class)
                 .summary("The templates of an application's log lines, masked."));
         table.add(Route.get(
                         SIGNALS + "/sources",
@@ -62,6 +72,7 @@ public final class SignalRoutes implements Routes {
                         "listSignalSources",
                         request -> told(signals.sources(request.principal(), scope(request))))
                 .needs(Verb.READ)
+                .returns(200, SenderList.class)
                 .summary("Who sends signals, which instance each is, and what it applied."));
         table.add(
                 Route.get(
@@ -70,13 +81,16 @@ public final class SignalRoutes implements Routes {
                                 "listDeployments",
                                 request -> told(signals.deployments(request.principal(), scope(request))))
                         .needs(Verb.READ)
+                        .returns(200, DeploymentList.class)
                         .summary(
                                 "When another version of the application's code was deployed, as far as the leader heard of it."));
-        table.add(Route.post(DEPLOYMENTS, Permission.PUBLISH, "noteDeployment", this::deployed)
-                .needs(Verb.REPORT)
-                .summary(
-                        "Says that a version of the application's code is being deployed: {\"version\": \"2.1\"}. Guarded "
-                                + "rollouts are not judged by what is measured within ten minutes of it."));
+        table.add(
+                Route.post(DEPLOYMENTS, Permission.PUBLISH, "noteDeployment", this::deployed)
+                        .needs(Verb.REPORT)
+                        .accepts(DeploymentRequest.class)
+                        .returns(200, DeploymentResponse.class)
+                        .summary(
+                                "Reports a deployment of the application's code. Rollout metric checks ignore the ten minutes around it."));
     }
 
     private CompletableFuture<Reply> deployed(Request request) {

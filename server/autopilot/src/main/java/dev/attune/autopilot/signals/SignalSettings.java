@@ -1,9 +1,7 @@
 package dev.attune.autopilot.signals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.attune.http.Json;
+import dev.attune.api.signals.SignalSettingsResponse;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
@@ -13,6 +11,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -69,13 +68,10 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
         return keep.stream().map(Selector::parse).toList();
     }
 
-    ObjectNode json() {
-        ObjectNode json = Json.object();
-        ArrayNode selectors = json.putArray("keep");
-        keep.forEach(selectors::add);
-        ObjectNode addresses = json.putObject("targets");
+    SignalSettingsResponse json() {
+        Map<String, String> addresses = new TreeMap<>();
         targets.forEach((instance, address) -> addresses.put(instance, address.toString()));
-        return json.put("label", label);
+        return new SignalSettingsResponse(keep, addresses, label);
     }
 
     /** Reads what {@link #json} wrote, or what somebody sent; what is wrong is an {@code IllegalArgumentException}. */

@@ -2,7 +2,10 @@ package dev.attune.autopilot.signals;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.signals.SignalSettingsRequest;
+import dev.attune.api.signals.SignalSettingsResponse;
 import dev.attune.centre.files.FileRequests;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -25,12 +28,14 @@ public final class SignalSettingsRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get(PATH, Permission.READ, "getSignalSettings", this::get)
                 .needs(Verb.READ)
+                .returns(200, SignalSettingsResponse.class)
                 .summary("Which series are always kept, and where signals are fetched."));
         table.add(Route.put(PATH, Permission.ADMIN, "putSignalSettings", this::put)
                 .needs(Verb.ADMIN)
-                .summary("Replaces them: {\"keep\": [\"http_requests_total{code=\\\"500\\\"}\"], \"targets\":"
-                        + " {\"orders-1\": \"http://host:9464/metrics\"}, \"label\": \"metrics\"}; label names one by which"
-                        + " instances say where they expose signals, as in :9464/metrics."));
+                .accepts(SignalSettingsRequest.class)
+                .returns(200, SignalSettingsResponse.class)
+                .headers(ApiHeader.REVISION)
+                .summary("Replaces the metric settings of an application."));
     }
 
     private CompletableFuture<Reply> get(Request request) {

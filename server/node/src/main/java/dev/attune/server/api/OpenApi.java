@@ -49,10 +49,7 @@ public final class OpenApi {
                 .putObject("token")
                 .put("type", "http")
                 .put("scheme", "bearer");
-        ObjectNode problem =
-                components.putObject("responses").putObject("Problem").put("description", "The request failed.");
-        addHeaders(problem, List.of(ApiHeader.RETRY_AFTER, ApiHeader.WWW_AUTHENTICATE));
-        addContent(problem, PROBLEM);
+        addContent(addFailure(components.putObject("responses"), "Problem"), PROBLEM);
         components.set("schemas", schemas.collect());
         return document;
     }
@@ -87,7 +84,7 @@ public final class OpenApi {
             if (each.content() != null) addContent(response, each.content());
         }
         if (conditional) addResponse(responses, 304, headers);
-        responses.putObject("default").put("$ref", "#/components/responses/Problem");
+        if (!responses.has("default")) responses.putObject("default").put("$ref", "#/components/responses/Problem");
     }
 
     private static ObjectNode addParameter(ArrayNode parameters, String name, String in) {
@@ -97,10 +94,17 @@ public final class OpenApi {
     }
 
     private static ObjectNode addResponse(ObjectNode responses, int status, List<ApiHeader> headers) {
+        if (status == RouteContract.FAILURE) return addFailure(responses, "default");
         ObjectNode response = responses
                 .withObjectProperty(Integer.toString(status))
                 .put("description", HttpResponseStatus.valueOf(status).reasonPhrase());
         addHeaders(response, headers);
+        return response;
+    }
+
+    private static ObjectNode addFailure(ObjectNode responses, String name) {
+        ObjectNode response = responses.withObjectProperty(name).put("description", "The request failed.");
+        addHeaders(response, List.of(ApiHeader.RETRY_AFTER, ApiHeader.WWW_AUTHENTICATE));
         return response;
     }
 

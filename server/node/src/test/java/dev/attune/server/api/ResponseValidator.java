@@ -40,9 +40,6 @@ final class ResponseValidator {
         String method = response.request().method();
         if (method.equals("HEAD") || method.equals("OPTIONS")) return;
         String path = response.uri().getRawPath();
-        if (findRoute(method, path)
-                .filter(route -> route.contract().responses().isEmpty())
-                .isPresent()) return;
         JsonNode declared = findResponse(method, path, response.statusCode());
         Set<String> headers = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         declared.path("headers").fieldNames().forEachRemaining(headers::add);
@@ -77,14 +74,16 @@ final class ResponseValidator {
     }
 
     private JsonNode findResponse(String method, String path, int status) {
-        Optional<JsonNode> declared = findRoute(method, path).map(route -> document.path("paths")
-                .path(OpenApi.template(route))
+        JsonNode responses = document.path("paths")
+                .path(findRoute(method, path).map(OpenApi::template).orElse(""))
                 .path(method.toLowerCase(Locale.ROOT))
-                .path("responses")
-                .get(Integer.toString(status)));
-        if (status >= 400) return declared.orElse(document.at("/components/responses/Problem"));
-        return declared.orElseThrow(
-                () -> new AssertionError(method + " " + path + " does not declare status " + status));
+                .path("responses");
+        JsonNode declared = responses.get(Integer.toString(status));
+        if (declared != null) return declared;
+        if (status < 400) throw new AssertionError(method + " " + path + " does not declare status " + status);
+        return responses.path("default").has("content")
+                ? responses.path("default")
+                : document.at("/components/responses/Problem");
     }
 
     private Optional<Route> findRoute(String method, String path) {

@@ -58,11 +58,11 @@ public final class CheckRoutes implements Routes {
 
     private CheckResponse toResponse(CheckResult checked, int instances) {
         return new CheckResponse(
-                new CheckResponse.Validity(
+                new CheckResponse.Summary(
                         checked.problem().isEmpty(),
+                        checked.current(),
+                        checked.rules().approvals(),
                         checked.problem().map(CheckRoutes::toViolation).orElse(null)),
-                checked.current(),
-                checked.rules().approvals(),
                 FileJson.changedKeys(checked.keys()),
                 FileJson.changedKeys(checked.overwrites()),
                 List.copyOf(checked.unresolved()),

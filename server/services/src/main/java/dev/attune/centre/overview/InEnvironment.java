@@ -1,6 +1,6 @@
 package dev.attune.centre.overview;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.config.change.Change;
 import dev.attune.rollout.record.RolloutRecord;
 import java.util.List;
@@ -19,5 +19,5 @@ public record InEnvironment(
         int approvals,
         List<RolloutRecord> rollouts,
         List<Change> changes,
-        List<ObjectNode> policies,
+        List<PolicyInfo> policies,
         List<Rejection> rejections) {}

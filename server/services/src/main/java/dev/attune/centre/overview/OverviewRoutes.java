@@ -3,6 +3,7 @@ package dev.attune.centre.overview;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.overview.OverviewResponse;
+import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.centre.changes.ChangeJson;
 import dev.attune.centre.rollouts.RolloutJson;
 import dev.attune.http.Reply;
@@ -46,7 +47,7 @@ public final class OverviewRoutes implements Routes {
         List<OverviewResponse.Environment> environments = new ArrayList<>();
         List<RolloutRecord> rollouts = new ArrayList<>();
         List<OverviewResponse.OpenChange> changes = new ArrayList<>();
-        List<Object> policies = new ArrayList<>();
+        List<PolicyInfo> policies = new ArrayList<>();
         List<OverviewResponse.RejectedRelease> rejections = new ArrayList<>();
         for (InEnvironment each : seen.environments()) {
             environments.add(new OverviewResponse.Environment(each.name(), each.approvals(), each.applications()));

@@ -1,7 +1,7 @@
 package dev.attune.centre.overview;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Principal;
+import dev.attune.api.tuning.PolicyInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -9,5 +9,5 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface Proposals {
     /** The policies of an environment that wait for an answer, as the API shows them; those that the caller may see. */
-    CompletableFuture<List<ObjectNode>> waiting(Principal caller, String environment);
+    CompletableFuture<List<PolicyInfo>> waiting(Principal caller, String environment);
 }

@@ -2,6 +2,7 @@ package dev.attune.e2e.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.rest.RestClient;
@@ -41,6 +42,20 @@ final class GeneratedClientIT {
     @AfterAll
     void stop() throws IOException {
         server.close();
+    }
+
+    /** Includes the routes that the node finds through {@code META-INF/services}. */
+    @Test
+    void everyOperation_declaresAResponse() throws Exception {
+        JsonNode paths = RestClient.of(server.endpoint())
+                .json("GET", "/openapi.json", "")
+                .required("paths");
+
+        assertThat(paths.findParents("operationId")).isNotEmpty().allSatisfy(operation -> assertThat(
+                        operation.path("responses").fieldNames())
+                .toIterable()
+                .as(operation.path("operationId").asText())
+                .anyMatch(status -> !status.equals("default")));
     }
 
     @Test

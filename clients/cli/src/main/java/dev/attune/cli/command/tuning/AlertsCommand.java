@@ -1,6 +1,6 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.signals.AlertList;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.TimeFormatter;
@@ -25,18 +25,19 @@ final class AlertsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String[] parts = which.parts();
-        JsonNode firing = context.client()
-                .get("/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps/" + ApiRequest.encode(parts[1])
-                        + "/alerts");
-        context.answer(firing, () -> {
+        var response = context.client()
+                .get(
+                        "/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps/" + ApiRequest.encode(parts[1])
+                                + "/alerts",
+                        AlertList.class);
+        context.answer(response, firing -> {
             Table table = Table.of("ALERT", "LAST REPORTED");
-            for (JsonNode alert : firing.path("alerts"))
+            for (var alert : firing.alerts())
                 table.row(
-                        alert.path("name").asText(),
-                        TimeFormatter.show(Instant.ofEpochMilli(
-                                        alert.path("receivedMillis").asLong())
-                                .toString()));
-            return firing.path("alerts").isEmpty() ? "no alert is firing" : context.show(table);
+                        alert.name(),
+                        TimeFormatter.show(
+                                Instant.ofEpochMilli(alert.receivedMillis()).toString()));
+            return firing.alerts().isEmpty() ? "no alert is firing" : context.show(table);
         });
         return 0;
     }

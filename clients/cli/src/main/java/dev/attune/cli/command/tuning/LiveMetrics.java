@@ -1,27 +1,32 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.signals.MetricList;
+import dev.attune.api.signals.QueryResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.output.ApiResponse;
 
 /** Evaluates expressions on the metrics that the leader has of one application. */
 record LiveMetrics(ApiClient client, String environment, String application) {
     /** Returns the result of an expression, with a chart of so many points. */
-    JsonNode query(String expression, long seconds, int points) {
-        return client.get(path() + "/query?expression=" + ApiRequest.encode(expression) + "&seconds=" + seconds
-                + "&points=" + points);
+    ApiResponse<QueryResponse> query(String expression, long seconds, int points) {
+        return client.get(
+                path() + "/query?expression=" + ApiRequest.encode(expression) + "&seconds=" + seconds + "&points="
+                        + points,
+                QueryResponse.class);
     }
 
     /** Returns the current value of an expression, or NaN if it is missing. */
     double evaluate(String expression) {
-        return client.get(path() + "/query?expression=" + ApiRequest.encode(expression))
-                .path("value")
-                .asDouble(Double.NaN);
+        var response = client.get(path() + "/query?expression=" + ApiRequest.encode(expression), QueryResponse.class);
+        return requireNonNullElse(response.body().result().value(), Double.NaN);
     }
 
     /** Returns the list of metrics and the number of connected instances. */
-    JsonNode list() {
-        return client.get(path());
+    MetricList list() {
+        return client.get(path(), MetricList.class).body();
     }
 
     private String path() {

@@ -3,6 +3,7 @@ package dev.attune.cli.command.tuning;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
 
 /** Draws a metric over time as columns of blocks, with its goal as a dotted line. */
 final class MetricChart {
@@ -60,5 +61,14 @@ final class MetricChart {
                 .round(new MathContext(3))
                 .stripTrailingZeros()
                 .toPlainString();
+    }
+
+    /** Returns the number in a config value; NaN if the value is absent or not a number. */
+    static double parse(@Nullable String value) {
+        try {
+            return value == null ? Double.NaN : Double.parseDouble(value);
+        } catch (NumberFormatException e) {
+            return Double.NaN;
+        }
     }
 }

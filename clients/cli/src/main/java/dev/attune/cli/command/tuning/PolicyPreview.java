@@ -1,6 +1,7 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.tuning.BacktestResponse;
+import dev.attune.api.tuning.PolicyList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
@@ -23,20 +24,21 @@ public final class PolicyPreview {
         if (!file.file().endsWith(".policy") || context.json()) return;
         try {
             ApiClient client = context.client();
-            JsonNode listing = client.get("/api/v1/envs/" + ApiRequest.encode(file.environment()) + "/tune");
-            for (JsonNode problem : listing.path("problems"))
-                if (problem.asText().startsWith(file + ": "))
-                    context.terminal().say("attune: " + problem.asText().substring((file + ": ").length()));
+            PolicyList listing = client.get(
+                            "/api/v1/envs/" + ApiRequest.encode(file.environment()) + "/tune", PolicyList.class)
+                    .body();
+            for (var problem : listing.problems())
+                if (problem.startsWith(file + ": "))
+                    context.terminal().say("attune: " + problem.substring((file + ": ").length()));
             long seconds = findSpanSeconds(listing, file);
             if (seconds == 0) return;
             String path = TuneCommands.application(file.environment(), file.application()) + "/backtest?seconds="
                     + seconds + "&cluster=" + ApiRequest.encode(file.cluster());
-            for (JsonNode report :
-                    client.call(ApiRequest.raw("POST", path, text)).path("policies")) {
-                for (JsonNode warning : report.path("warnings"))
-                    context.terminal()
-                            .say("attune: warning: policy "
-                                    + report.path("policy").asText() + ": " + warning.asText());
+            for (var report : client.call(ApiRequest.raw("POST", path, text), BacktestResponse.class)
+                    .body()
+                    .policies()) {
+                for (var warning : report.warnings())
+                    context.terminal().say("attune: warning: policy " + report.policy() + ": " + warning);
                 context.terminal().say(summarize(report, seconds));
             }
         } catch (AttuneException e) {
@@ -46,33 +48,30 @@ public final class PolicyPreview {
     }
 
     /** Returns 0 if the file has no tuning policy, or one that needs trials. */
-    private static long findSpanSeconds(JsonNode listing, Coordinate file) {
+    private static long findSpanSeconds(PolicyList listing, Coordinate file) {
         long seconds = 0;
-        for (JsonNode policy : listing.path("policies")) {
-            if (!policy.path("application").asText().equals(file.application())
-                    || !policy.path("cluster").asText().equals(file.cluster())
-                    || !policy.path("policyFile").asText().equals(file.file())) continue;
-            if (policy.path("method").asText().equals("climb")) return 0;
+        for (var policy : listing.policies()) {
+            if (!policy.application().equals(file.application())
+                    || !policy.definition().cluster().equals(file.cluster())
+                    || !policy.definition().policyFile().equals(file.file())) continue;
+            if (policy.definition().method().equals("climb")) return 0;
             seconds = Math.min(
-                    seconds == 0 ? SECONDS_MAX : seconds,
-                    policy.path("tickSeconds").asLong() * TICKS_MAX);
+                    seconds == 0 ? SECONDS_MAX : seconds, policy.timing().tickSeconds() * TICKS_MAX);
         }
         return seconds;
     }
 
-    private static String summarize(JsonNode report, long seconds) {
+    private static String summarize(BacktestResponse.Report report, long seconds) {
         String span = seconds == SECONDS_MAX ? "the last hour" : "the last " + seconds / 60 + " minutes";
-        String name = report.path("policy").asText();
-        int ticks = report.path("ticks").asInt();
-        int blind = report.path("refusedOrNothing").path("NO_DATA").asInt();
+        String name = report.policy();
+        int ticks = report.ticks();
+        int blind = report.refusedOrNothing().getOrDefault("NO_DATA", 0);
         if (blind == ticks) return name + ": its metrics have no data in " + span + "; attune tune status shows why";
-        int changes = report.path("changes").asInt();
+        int changes = report.changes();
         List<String> shown = new ArrayList<>();
-        for (JsonNode change : report.path("first"))
+        for (var change : report.first())
             if (shown.size() < CHANGES_SHOWN)
-                shown.add(
-                        change.path("from").asText() + " → " + change.path("to").asText() + " at "
-                                + TimeFormatter.show(change.path("time").asText()));
+                shown.add(change.from() + " → " + change.to() + " at " + TimeFormatter.show(change.time()));
         return name + ": in " + span + " it would have made "
                 + (changes == 0
                         ? "no change"

@@ -1,23 +1,28 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.files.FileResponse;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.RolloutInstanceList;
+import dev.attune.api.rollouts.RolloutResponse;
+import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.api.tuning.PolicyInfo;
+import dev.attune.api.tuning.ProfileRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.rollout.RolloutCommands;
 import dev.attune.cli.command.support.CommandContext;
-import dev.attune.cli.command.support.FileApi;
-import dev.attune.cli.output.CliJson;
+import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.output.Progress;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries values of a policy's key on a few instances, one after the other and in random order. Each is a rollout of one
@@ -37,29 +42,30 @@ final class ProfileTrials {
 
     private final CommandContext context;
     private final ApiClient client;
-    private final JsonNode policy;
+    private final PolicyInfo policy;
     private final TrialOptions options;
     private final long settleSeconds;
     private final long measureSeconds;
     private volatile String running = "";
 
-    ProfileTrials(CommandContext context, JsonNode policy, TrialOptions options) {
+    ProfileTrials(CommandContext context, PolicyInfo policy, TrialOptions options) {
         this.context = context;
         this.client = context.client();
         this.policy = policy;
         this.options = options;
-        long tick = policy.path("tickSeconds").asLong();
+        long tick = policy.timing().tickSeconds();
         if (options.windows < 3 || options.levels < 4 || options.levels > LEVELS_MAX)
             throw new IllegalArgumentException("--windows, --levels: " + options.windows + ", " + options.levels
                     + " (expected: >= 3, 4.." + LEVELS_MAX + ")");
-        settleSeconds = Math.max(tick, policy.path("windowSeconds").asLong())
-                + 2 * policy.path("metricStepMillis").asLong(STEP_MILLIS) / 1_000;
+        long stepMillis = policy.timing().metricStepMillis();
+        settleSeconds = Math.max(tick, policy.timing().windowSeconds())
+                + 2 * (stepMillis == 0 ? STEP_MILLIS : stepMillis) / 1_000;
         measureSeconds = options.windows * tick;
     }
 
     /** Tries all; the body that says what was tried. */
-    ObjectNode run() throws InterruptedException {
-        List<Double> values = options.values.isEmpty() ? levels(policy.path("range"), options.levels) : options.values;
+    ProfileRequest run() throws InterruptedException {
+        List<Double> values = options.values.isEmpty() ? levels(policy.range(), options.levels) : options.values;
         long seed = options.seed == null ? ThreadLocalRandom.current().nextLong(1 << 30) : options.seed;
         List<Double> shuffled = new ArrayList<>(values);
         Collections.shuffle(shuffled, new Random(seed));
@@ -68,7 +74,7 @@ final class ProfileTrials {
                         Locale.ROOT,
                         "trying %d values of %s on %d instances, for about %d minutes; --seed %d repeats their order",
                         shuffled.size(),
-                        policy.path("key").asText(),
+                        policy.definition().key(),
                         options.cohort,
                         (shuffled.size() * (settleSeconds + measureSeconds) + 59) / 60,
                         seed));
@@ -90,15 +96,15 @@ final class ProfileTrials {
     /** Returns the key's value in the file, or NaN if it is not a number. */
     private double readCurrentValue() {
         Coordinate file = new Coordinate(
-                policy.path("environment").asText(),
-                policy.path("application").asText(),
-                policy.path("cluster").asText(),
-                policy.path("file").asText());
-        return new FileApi(client)
-                .get(file, null)
-                .path("keys")
-                .path(policy.path("key").asText())
-                .asDouble(Double.NaN);
+                policy.environment(),
+                policy.application(),
+                policy.definition().cluster(),
+                policy.definition().file());
+        Map<String, String> keys = client.get(FileAddress.path(file, ""), FileResponse.class)
+                .body()
+                .keys();
+        return MetricChart.parse(
+                keys == null ? null : keys.get(policy.definition().key()));
     }
 
     /** The current value needs no rollout. */
@@ -117,28 +123,21 @@ final class ProfileTrials {
 
     private record Tried(double value, long fromNanos, long toNanos, List<String> instances) {}
 
-    private static ObjectNode body(List<Tried> tried, long nowNanos) {
-        ObjectNode body = CliJson.object();
-        ArrayNode all = body.putArray("tried");
-        for (Tried each : tried) {
-            ObjectNode one = all.addObject()
-                    .put("value", each.value)
-                    .put("from", (nowNanos - each.fromNanos) / 1e9)
-                    .put("to", (nowNanos - each.toNanos) / 1e9);
-            ArrayNode instances = one.putArray("instances");
-            each.instances.forEach(instances::add);
-        }
-        return body;
+    private static ProfileRequest body(List<Tried> tried, long nowNanos) {
+        return new ProfileRequest(tried.stream()
+                .map(each -> new ProfileRequest.Trial(
+                        each.value, (nowNanos - each.fromNanos) / 1e9, (nowNanos - each.toNanos) / 1e9, each.instances))
+                .toList());
     }
 
     /** Values across a range, evenly in its scale, in whole steps. */
-    static List<Double> levels(JsonNode range, int count) {
-        if (range.isMissingNode())
+    static List<Double> levels(PolicyInfo.@Nullable Range range, int count) {
+        if (range == null)
             throw new IllegalArgumentException("--value: none (expected: values to try, as the policy has no range)");
-        double min = range.path("min").asDouble();
-        double max = range.path("max").asDouble();
-        double step = range.path("step").asDouble();
-        boolean log = range.path("scale").asText().equals("log");
+        double min = range.min();
+        double max = range.max();
+        double step = range.step();
+        boolean log = range.scale().equals("log");
         TreeSet<Double> levels = new TreeSet<>();
         for (int i = 0; i < count; i++) {
             double share = (double) i / (count - 1);
@@ -155,11 +154,13 @@ final class ProfileTrials {
     }
 
     private Tried one(double value, int number, int of) throws InterruptedException {
-        String environment = policy.path("environment").asText();
-        JsonNode started =
-                client.call(ApiRequest.json("POST", RolloutCommands.path(environment, ""), rollout(text(value))));
-        String path =
-                RolloutCommands.path(environment, "/" + started.path("number").asLong());
+        String environment = policy.environment();
+        RolloutInfo started = client.call(
+                        ApiRequest.json("POST", RolloutCommands.path(environment, ""), rollout(text(value))),
+                        RolloutResponse.class)
+                .body()
+                .info();
+        String path = RolloutCommands.path(environment, "/" + started.number());
         running = path;
         List<String> instances = applied(path);
         long from = System.nanoTime();
@@ -169,15 +170,15 @@ final class ProfileTrials {
                 "value %d of %d: %s = %s on %s, seconds",
                 number,
                 of,
-                policy.path("key").asText(),
+                policy.definition().key(),
                 text(value),
                 String.join(", ", instances));
         try (Progress progress = context.terminal().progress(what, seconds)) {
             for (long done = 0; done < seconds; done = (System.nanoTime() - from) / 1_000_000_000) {
                 progress.at(done);
                 long wait = Math.min(LOOK_SECONDS, seconds - done);
-                JsonNode now = client.get(path + "?wait=" + Math.max(1, wait));
-                if (now.path("ended").asBoolean()) throw ended(now);
+                RolloutInfo now = fetchRollout(path + "?wait=" + Math.max(1, wait));
+                if (now.progress().ended()) throw ended(now);
             }
         }
         long to = System.nanoTime();
@@ -186,41 +187,49 @@ final class ProfileTrials {
         return new Tried(value, from, to, instances);
     }
 
-    private ObjectNode rollout(String value) {
-        ObjectNode body = CliJson.object()
-                .put("strategy", "progressive")
-                .put(
-                        "message",
-                        "profile of " + policy.path("policy").asText() + ": "
-                                + policy.path("key").asText() + " = " + value);
-        body.putArray("stages")
-                .addObject()
-                .put("count", options.cohort)
-                .put("seconds", 0)
-                .put("judged", true);
-        body.putObject("tolerance").put("inconclusive", "revert");
-        body.putObject("seconds").put("verdict", settleSeconds + measureSeconds + GRACE_SECONDS);
-        body.putArray("files")
-                .addObject()
-                .put("application", policy.path("application").asText())
-                .put("cluster", policy.path("cluster").asText())
-                .put("file", policy.path("file").asText())
-                .putObject("set")
-                .put(policy.path("key").asText(), value);
-        return body;
+    private StartRolloutRequest rollout(String value) {
+        PolicyInfo.Definition target = policy.definition();
+        double verdictSeconds = (double) (settleSeconds + measureSeconds + GRACE_SECONDS);
+        var edit = new StartRolloutRequest.Edit(
+                policy.application(),
+                target.cluster(),
+                target.file(),
+                null,
+                Map.of(target.key(), value),
+                null,
+                null,
+                null,
+                null);
+        return new StartRolloutRequest(
+                "profile of " + policy.policy() + ": " + target.key() + " = " + value,
+                List.of(edit),
+                "progressive",
+                null,
+                new StartRolloutRequest.Deadlines(null, null, null, null, null, verdictSeconds),
+                List.of(new StartRolloutRequest.Stage(options.cohort, null, 0.0, true)),
+                new StartRolloutRequest.Tolerance(null, null, "revert"),
+                null,
+                null,
+                null);
+    }
+
+    private RolloutInfo fetchRollout(String path) {
+        return client.get(path, RolloutResponse.class).body().info();
     }
 
     /** The instances that have the value, as soon as all that shall have it do. */
     private List<String> applied(String path) throws InterruptedException {
         long until = System.nanoTime() + GRACE_SECONDS * 1_000_000_000;
         while (System.nanoTime() < until) {
-            JsonNode now = client.get(path);
-            if (now.path("ended").asBoolean()) throw ended(now);
-            JsonNode applied = client.get(path + "/instances?state=APPLIED").path("instances");
-            int wanted = Math.min(options.cohort, now.path("targets").asInt());
-            if (now.path("phase").asText().equals("STAGE") && wanted > 0 && applied.size() >= wanted) {
+            RolloutInfo now = fetchRollout(path);
+            if (now.progress().ended()) throw ended(now);
+            var applied = client.get(path + "/instances?state=APPLIED", RolloutInstanceList.class)
+                    .body()
+                    .instances();
+            int wanted = Math.min(options.cohort, now.targets());
+            if (now.progress().phase().equals("STAGE") && wanted > 0 && applied.size() >= wanted) {
                 List<String> ids = new ArrayList<>();
-                applied.forEach(each -> ids.add(each.path("id").asText()));
+                applied.forEach(each -> ids.add(each.id()));
                 return ids;
             }
             Thread.sleep(200);
@@ -228,20 +237,20 @@ final class ProfileTrials {
         throw new IllegalStateException("no instance applied the value within " + GRACE_SECONDS + " s");
     }
 
-    private static IllegalStateException ended(JsonNode rollout) {
-        return new IllegalStateException("rollout " + rollout.path("number").asLong() + " ended too early: "
-                + rollout.path("phase").asText() + ", " + rollout.path("reason").asText());
+    private static IllegalStateException ended(RolloutInfo rollout) {
+        return new IllegalStateException("rollout " + rollout.number() + " ended too early: "
+                + rollout.progress().phase() + ", " + rollout.progress().reason());
     }
 
     private void abort(String path) {
         client.call(ApiRequest.of("POST", path + "/abort?message=" + ApiRequest.encode("measured")));
         long until = System.nanoTime() + UNDO_SECONDS * 1_000_000_000;
-        JsonNode ended = client.get(path);
-        while (!ended.path("ended").asBoolean() && System.nanoTime() < until)
-            ended = client.get(path + "?wait=" + LOOK_SECONDS);
-        if (!ended.path("ended").asBoolean())
-            throw new IllegalStateException("rollout " + ended.path("number").asLong() + " is still rolling back ("
-                    + ended.path("phase").asText() + "); see attune rollout show");
+        RolloutInfo ended = fetchRollout(path);
+        while (!ended.progress().ended() && System.nanoTime() < until)
+            ended = fetchRollout(path + "?wait=" + LOOK_SECONDS);
+        if (!ended.progress().ended())
+            throw new IllegalStateException("rollout " + ended.number() + " is still rolling back ("
+                    + ended.progress().phase() + "); see attune rollout show");
     }
 
     private void abortQuietly() {

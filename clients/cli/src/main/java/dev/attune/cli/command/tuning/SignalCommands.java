@@ -1,15 +1,23 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.signals.DeploymentRequest;
+import dev.attune.api.signals.DeploymentResponse;
+import dev.attune.api.signals.LogTemplateList;
+import dev.attune.api.signals.MetricList;
+import dev.attune.api.signals.QueryResponse;
+import dev.attune.api.signals.SenderList;
+import dev.attune.api.signals.SignalSettingsRequest;
+import dev.attune.api.signals.SignalSettingsResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.command.support.TimeFormatter;
-import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Sparkline;
 import dev.attune.cli.output.Table;
 import java.util.ArrayList;
@@ -62,22 +70,19 @@ public final class SignalCommands {
     }
 
     /** A number as people read it; {@code -} for none. */
-    static String number(JsonNode value) {
-        if (!value.isNumber()) return "-";
-        double number = value.asDouble();
+    static String number(@Nullable Double value) {
+        if (value == null || !Double.isFinite(value)) return "-";
+        double number = value;
         double size = Math.abs(number);
         if (number == Math.rint(number) && size < 1e9) return Long.toString((long) number);
         if (size >= 1e6 || size < 1e-3) return String.format(Locale.ROOT, "%.3e", number);
         return String.format(Locale.ROOT, "%.4g", number);
     }
 
-    private static String sparkline(JsonNode points) {
-        double[] values = new double[points.size()];
-        for (int i = 0; i < values.length; i++) {
-            JsonNode value = points.path(i).path("value");
-            values[i] = value.isNumber() ? value.asDouble() : Double.NaN;
-        }
-        return Sparkline.of(values);
+    private static String sparkline(@Nullable List<QueryResponse.Point> points) {
+        return Sparkline.of(orEmpty(points).stream()
+                .mapToDouble(each -> requireNonNullElse(each.value(), Double.NaN))
+                .toArray());
     }
 
     @Command(
@@ -99,26 +104,26 @@ public final class SignalCommands {
 
         @Override
         public Integer call() {
-            JsonNode answer = context.client().get(which.path(""));
-            context.answer(answer, () -> {
+            var response = context.client().get(which.path(""), MetricList.class);
+            context.answer(response, answer -> {
                 Table table = Table.of("METRIC", "KIND", "SERIES", "INSTANCES", "LABELS");
-                for (String kind : new String[] {"kept", "discovered"})
-                    for (JsonNode each : answer.path(kind))
+                for (var metrics : List.of(answer.kept(), answer.discovered()))
+                    for (var each : metrics)
                         table.row(
-                                each.path("metric").asText(),
-                                each.path("kind").asText("no history"),
-                                each.path("series").asInt(),
-                                each.path("instances").asInt(),
-                                CliJson.words(each.path("labels")));
+                                each.metric(),
+                                requireNonNullElse(each.kind(), "no history"),
+                                each.series(),
+                                each.instances(),
+                                String.join(",", each.labels()));
                 StringBuilder text = new StringBuilder(context.show(table));
-                text.append(answer.path("series").asLong())
+                text.append(answer.series())
                         .append(" series with a history, ")
-                        .append(answer.path("instances").asLong())
+                        .append(answer.instances())
                         .append(" running instances");
-                answer.path("taken").properties().forEach(each -> {
+                answer.taken().entrySet().forEach(each -> {
                     if (each.getKey().equals("kept") || each.getKey().equals("discovered")) return;
                     text.append(", ")
-                            .append(each.getValue().asLong())
+                            .append(each.getValue())
                             .append(" dropped: ")
                             .append(each.getKey());
                 });
@@ -129,36 +134,41 @@ public final class SignalCommands {
     }
 
     /** Evaluates and draws. */
-    private static JsonNode ask(
+    private static ApiResponse<QueryResponse> ask(
             CommandContext context, Which which, String expression, long seconds, boolean byInstance) {
         ApiClient client = context.client();
-        return client.get(which.path("/query?expression=" + ApiRequest.encode(expression) + "&seconds=" + seconds
-                + "&points=" + POINTS + (byInstance ? "&by=instance" : "")));
+        return client.get(
+                which.path("/query?expression=" + ApiRequest.encode(expression) + "&seconds=" + seconds + "&points="
+                        + POINTS + (byInstance ? "&by=instance" : "")),
+                QueryResponse.class);
     }
 
-    private static String drawn(CommandContext context, JsonNode answer) {
+    private static String drawn(CommandContext context, QueryResponse answer) {
         StringBuilder text = new StringBuilder();
-        text.append(answer.path("expression").asText()).append('\n');
-        text.append("  ").append(sparkline(answer.path("points"))).append("  ").append(number(answer.path("value")));
-        String missing = answer.path("missing").asText();
+        text.append(answer.expression()).append('\n');
+        text.append("  ")
+                .append(sparkline(answer.result().points()))
+                .append("  ")
+                .append(number(answer.result().value()));
+        String missing = orEmpty(answer.result().missing());
         if (!missing.isEmpty()) text.append(" (").append(missing).append(')');
         text.append('\n');
-        for (JsonNode each : answer.path("inputs"))
+        for (var each : answer.result().inputs())
             text.append("  ")
-                    .append(each.path("question").asText())
+                    .append(each.question())
                     .append(" = ")
-                    .append(number(each.path("value")))
-                    .append(String.format(
-                            Locale.ROOT,
-                            ", %.0f %% covered",
-                            100 * each.path("coverage").asDouble()))
+                    .append(number(each.value()))
+                    .append(String.format(Locale.ROOT, ", %.0f %% covered", 100 * each.coverage()))
                     .append(", ")
-                    .append(each.path("instances").asInt())
+                    .append(each.instances())
                     .append(" instances\n");
-        if (answer.has("byInstance")) {
+        if (answer.byInstance() != null) {
             Table table = Table.of("INSTANCE", "VALUE", "");
-            for (JsonNode each : answer.path("byInstance"))
-                table.row(each.path("instance").asText(), number(each.path("value")), sparkline(each.path("points")));
+            for (var each : answer.byInstance())
+                table.row(
+                        each.instance(),
+                        number(each.result().value()),
+                        sparkline(each.result().points()));
             text.append(context.show(table));
         }
         return text.toString();
@@ -195,16 +205,15 @@ public final class SignalCommands {
             int brace = metric.indexOf('{');
             String name = brace < 0 ? metric : metric.substring(0, brace);
             String selector = brace < 0 ? metric + "{}" : metric;
-            String expression = expression(kind(context.client().get(which.path("")), name), selector);
-            JsonNode answer = ask(context, which, expression, Durations.seconds("--since", since), true);
-            context.answer(answer, () -> drawn(context, answer));
+            String expression = expression(
+                    kind(context.client().get(which.path(""), MetricList.class).body(), name), selector);
+            var response = ask(context, which, expression, Durations.seconds("--since", since), true);
+            context.answer(response, answer -> drawn(context, answer));
             return 0;
         }
 
-        private static @Nullable String kind(JsonNode list, String name) {
-            for (JsonNode each : list.path("kept"))
-                if (each.path("metric").asText().equals(name))
-                    return each.path("kind").asText();
+        private static @Nullable String kind(MetricList list, String name) {
+            for (var each : list.kept()) if (each.metric().equals(name)) return each.kind();
             return null;
         }
 
@@ -242,8 +251,8 @@ public final class SignalCommands {
 
         @Override
         public Integer call() {
-            JsonNode answer = ask(context, which, expression, Durations.seconds("--since", since), byInstance);
-            context.answer(answer, () -> drawn(context, answer));
+            var response = ask(context, which, expression, Durations.seconds("--since", since), byInstance);
+            context.answer(response, answer -> drawn(context, answer));
             return 0;
         }
     }
@@ -270,16 +279,11 @@ public final class SignalCommands {
         @Override
         public Integer call() {
             String query = level == null ? "" : "?level=" + ApiRequest.encode(level);
-            JsonNode answer = context.client().get(which.path("/templates" + query));
-            context.answer(answer, () -> {
+            var response = context.client().get(which.path("/templates" + query), LogTemplateList.class);
+            context.answer(response, answer -> {
                 Table table = Table.of("ID", "LEVEL", "LINES", "FIRST", "TEMPLATE");
-                for (JsonNode each : answer.path("templates"))
-                    table.row(
-                            each.path("id").asText(),
-                            each.path("level").asText(),
-                            each.path("lines").asLong(),
-                            TimeFormatter.show(each.path("first").asText()),
-                            each.path("template").asText());
+                for (var each : answer.templates())
+                    table.row(each.id(), each.level(), each.lines(), TimeFormatter.show(each.first()), each.template());
                 return context.show(table);
             });
             return 0;
@@ -301,26 +305,26 @@ public final class SignalCommands {
 
         @Override
         public Integer call() {
-            JsonNode answer = context.client().get(which.path("/sources"));
-            context.answer(answer, () -> {
+            var response = context.client().get(which.path("/sources"), SenderList.class);
+            context.answer(response, answer -> {
                 Table table = Table.of(
                         "INSTANCE", "VIA", "KNOWN", "LAST", "METRICS", "LINES", "DROPPED", "RELEASES", "REASON");
-                for (JsonNode each : answer.path("sources")) {
+                for (var each : answer.sources()) {
                     StringBuilder releases = new StringBuilder();
-                    each.path("releases").properties().forEach(file -> releases.append(releases.isEmpty() ? "" : " ")
+                    each.releases().entrySet().forEach(file -> releases.append(releases.isEmpty() ? "" : " ")
                             .append(file.getKey())
                             .append('@')
-                            .append(file.getValue().asLong()));
+                            .append(file.getValue()));
                     table.row(
-                            each.path("instance").asText(),
-                            each.path("door").asText(),
-                            each.path("joined").asBoolean() ? "yes" : "no",
-                            TimeFormatter.show(each.path("last").asText()),
-                            each.path("measurements").asLong(),
-                            each.path("lines").asLong(),
-                            each.path("refused").asLong(),
+                            each.instance(),
+                            each.door(),
+                            each.joined() ? "yes" : "no",
+                            TimeFormatter.show(each.last()),
+                            each.measurements(),
+                            each.lines(),
+                            each.refused(),
                             releases.toString(),
-                            each.path("why").asText());
+                            orEmpty(each.why()));
                 }
                 return context.show(table);
             });
@@ -350,12 +354,13 @@ public final class SignalCommands {
 
         @Override
         public Integer call() {
-            ObjectNode body = CliJson.object().put("version", version);
-            JsonNode answer = context.client().call(ApiRequest.json("POST", which.application("/deployments"), body));
+            var body = new DeploymentRequest(version);
+            var response = context.client()
+                    .call(ApiRequest.json("POST", which.application("/deployments"), body), DeploymentResponse.class);
             context.answer(
-                    answer,
-                    () -> "recorded the deployment of " + which.address + " " + version + " at "
-                            + TimeFormatter.show(answer.path("at").asText()));
+                    response,
+                    answer -> "recorded the deployment of " + which.address + " " + version + " at "
+                            + TimeFormatter.show(answer.at()));
             return 0;
         }
     }
@@ -399,35 +404,26 @@ public final class SignalCommands {
 
         @Override
         public Integer call() {
-            JsonNode answer = keep.isEmpty() && targets.isEmpty() && label == null && !clear
-                    ? context.client().get(which.path("/settings"))
-                    : context.client().call(ApiRequest.json("PUT", which.path("/settings"), body()));
-            context.answer(answer, () -> {
+            ApiRequest request = keep.isEmpty() && targets.isEmpty() && label == null && !clear
+                    ? ApiRequest.get(which.path("/settings"))
+                    : ApiRequest.json(
+                            "PUT", which.path("/settings"), new SignalSettingsRequest(keep, targets, orEmpty(label)));
+            context.answer(context.client().call(request, SignalSettingsResponse.class), answer -> {
                 StringBuilder text = new StringBuilder();
-                answer.path("keep")
-                        .forEach(each ->
-                                text.append("keep    ").append(each.asText()).append('\n'));
-                answer.path("targets").properties().forEach(each -> text.append("target  ")
+                answer.keep()
+                        .forEach(each -> text.append("keep    ").append(each).append('\n'));
+                answer.targets().entrySet().forEach(each -> text.append("target  ")
                         .append(each.getKey())
                         .append(" = ")
-                        .append(each.getValue().asText())
+                        .append(each.getValue())
                         .append('\n'));
-                String by = answer.path("label").asText();
+                String by = answer.label();
                 if (!by.isEmpty()) text.append("label   ").append(by).append('\n');
                 return text.isEmpty()
                         ? "no settings: a metric has a history once somebody has asked for it\n"
                         : text.toString();
             });
             return 0;
-        }
-
-        private ObjectNode body() {
-            ObjectNode body = CliJson.object();
-            ArrayNode selectors = body.putArray("keep");
-            keep.forEach(selectors::add);
-            ObjectNode addresses = body.putObject("targets");
-            targets.forEach(addresses::put);
-            return body.put("label", label == null ? "" : label);
         }
     }
 }

@@ -1,15 +1,23 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.tuning.DecisionActionResponse;
+import dev.attune.api.tuning.DecisionExplanation;
+import dev.attune.api.tuning.DecisionInfo;
+import dev.attune.api.tuning.DecisionList;
+import dev.attune.api.tuning.PolicyInfo;
+import dev.attune.api.tuning.PolicyList;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
-import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -116,53 +124,50 @@ public final class TuneCommands {
 
         @Override
         public Integer call() {
-            JsonNode all = context.client().get("/api/v1/envs/" + ApiRequest.encode(environment) + "/tune");
-            context.answer(all, () -> {
+            var response =
+                    context.client().get("/api/v1/envs/" + ApiRequest.encode(environment) + "/tune", PolicyList.class);
+            context.answer(response, all -> {
                 Table table = Table.of("POLICY", "MODE", "KEY", "VALUE", "DECISIONS", "LAST", "STATE");
-                for (JsonNode each : all.path("policies"))
+                for (var each : all.policies())
                     table.row(
-                            each.path("application").asText() + "/"
-                                    + each.path("policy").asText(),
-                            each.path("mode").asText(),
-                            each.path("key").asText(),
-                            each.path("value").asText("-"),
-                            each.path("decisions").asLong(),
-                            last(each.path("last")),
+                            each.application() + "/" + each.policy(),
+                            each.definition().mode(),
+                            each.definition().key(),
+                            requireNonNullElse(each.state().value(), "-"),
+                            requireNonNullElse(each.state().decisions(), 0L),
+                            last(each.state().last()),
                             state(each));
                 StringBuilder text = new StringBuilder(context.show(table));
-                for (JsonNode each : all.path("problems"))
-                    text.append("problem: ").append(each.asText()).append('\n');
+                for (var each : all.problems())
+                    text.append("problem: ").append(each).append('\n');
                 return text.toString();
             });
             return 0;
         }
 
-        private static String last(JsonNode last) {
-            if (last.isMissingNode()) return "-";
-            String code = last.path("code").asText();
-            return code.isEmpty() ? last.path("outcome").asText() : code;
+        private static String last(PolicyInfo.@Nullable Last last) {
+            if (last == null) return "-";
+            String code = last.result().code();
+            return code.isEmpty() ? last.result().outcome() : code;
         }
 
         /** What a person should know first. */
-        static String state(JsonNode policy) {
-            if (!policy.path("problem").asText().isEmpty())
-                return "problem: " + policy.path("problem").asText();
-            if (!policy.path("off").asText().isEmpty())
-                return "off: " + policy.path("off").asText();
-            if (!policy.path("tripped").asText().isEmpty())
-                return "only recommends: " + policy.path("tripped").asText();
-            if (policy.has("waiting"))
-                return "decision " + policy.path("waiting").path("decision").asLong() + " proposes "
-                        + policy.path("waiting").path("to").asText() + ": attune tune approve";
-            if (policy.path("rollout").path("trial").asBoolean())
-                return "trying " + policy.path("rollout").path("to").asText() + " (rollout "
-                        + policy.path("rollout").path("rollout").asLong() + ")";
-            if (policy.has("rollout"))
-                return "changing to " + policy.path("rollout").path("to").asText() + " (rollout "
-                        + policy.path("rollout").path("rollout").asLong() + ")";
-            if (!policy.path("pinned").asText().isEmpty())
-                return "pinned: " + policy.path("pinned").asText();
-            return policy.has("verifying") ? "checking its last change" : "";
+        static String state(PolicyInfo policy) {
+            PolicyInfo.State state = policy.state();
+            if (!policy.problem().isEmpty()) return "problem: " + policy.problem();
+            if (!policy.off().isEmpty()) return "off: " + policy.off();
+            if (!orEmpty(state.tripped()).isEmpty()) return "only recommends: " + state.tripped();
+            if (state.waiting() != null)
+                return "decision " + state.waiting().decision() + " proposes "
+                        + state.waiting().to() + ": attune tune approve";
+            if (state.rollout() != null && state.rollout().trial())
+                return "trying " + state.rollout().to() + " (rollout "
+                        + state.rollout().rollout() + ")";
+            if (state.rollout() != null)
+                return "changing to " + state.rollout().to() + " (rollout "
+                        + state.rollout().rollout() + ")";
+            if (!policy.pinned().isEmpty()) return "pinned: " + policy.pinned();
+            return state.verifying() != null ? "checking its last change" : "";
         }
     }
 
@@ -198,14 +203,13 @@ public final class TuneCommands {
         @Override
         public Integer call() {
             if (decision != null) {
-                JsonNode one = context.client().get(which.path("/decisions/" + decision));
-                context.answer(one, () -> text(one));
+                var response = context.client().get(which.path("/decisions/" + decision), DecisionExplanation.class);
+                context.answer(response, Explain::text);
                 return 0;
             }
-            JsonNode many = list();
-            context.answer(many, () -> {
+            context.answer(list(), many -> {
                 StringBuilder text = new StringBuilder();
-                for (JsonNode each : many.path("decisions")) sentence(text, each);
+                for (var each : many.decisions()) sentence(text, each);
                 return text.isEmpty()
                         ? "No decision yet that changed something; --all shows every one.\n"
                         : text.toString();
@@ -213,89 +217,89 @@ public final class TuneCommands {
             return 0;
         }
 
-        private JsonNode list() {
+        private ApiResponse<DecisionList> list() {
             String path = which.path("/decisions?limit=" + limit + "&all=" + all);
-            if (context.json()) return context.client().get(path);
+            if (context.json()) return context.client().get(path, DecisionList.class);
             try {
-                return context.client().get(path + "&fold=true");
+                return context.client().get(path + "&fold=true", DecisionList.class);
             } catch (AttuneException e) {
                 // An older node refuses the parameter.
                 if (e.code() != ErrorCode.INVALID_ARGUMENT) throw e;
-                return context.client().get(path);
+                return context.client().get(path, DecisionList.class);
             }
         }
 
-        private static void sentence(StringBuilder text, JsonNode decision) {
-            text.append(decision.path("decision").asLong())
+        private static void sentence(StringBuilder text, DecisionList.Entry entry) {
+            DecisionInfo decision = entry.info();
+            text.append(decision.decision())
                     .append("  ")
-                    .append(decision.path("sentence").asText());
-            int repeats = decision.path("repeats").asInt();
+                    .append(decision.result().sentence());
+            int repeats = requireNonNullElse(entry.repeats(), 1);
             if (repeats > 1)
                 text.append(" (")
                         .append(repeats)
                         .append(" times since ")
-                        .append(TimeFormatter.show(decision.path("since").asText()))
+                        .append(TimeFormatter.show(orEmpty(entry.since())))
                         .append(')');
             text.append('\n');
-            for (JsonNode each : decision.path("then"))
+            for (var each : decision.then())
                 text.append("     → ")
-                        .append(each.path("what").asText())
+                        .append(each.what())
                         .append("  ")
-                        .append(each.path("sentence").asText())
+                        .append(each.sentence())
                         .append('\n');
         }
 
-        private static String text(JsonNode decision) {
+        private static String text(DecisionExplanation decision) {
             StringBuilder text = new StringBuilder();
-            sentence(text, decision);
+            sentence(text, new DecisionList.Entry(decision.info(), null, null));
             text.append("  policy    ")
-                    .append(decision.path("policy").asText())
+                    .append(decision.info().policy())
                     .append(' ')
-                    .append(decision.path("version").asText())
+                    .append(decision.reasoning().version())
                     .append(", mode ")
-                    .append(decision.path("mode").asText())
+                    .append(decision.reasoning().mode())
                     .append(", term ")
-                    .append(decision.path("term").asLong())
+                    .append(decision.term())
                     .append('\n');
             text.append("  checked   ")
-                    .append(CliJson.words(decision.path("passed")))
+                    .append(String.join(",", orEmpty(decision.reasoning().passed())))
                     .append('\n');
-            for (Map.Entry<String, JsonNode> each : decision.path("evidence").properties())
+            for (var each : decision.inputs().evidence().entrySet())
                 text.append("  evidence  ")
                         .append(each.getKey())
                         .append(" = ")
-                        .append(each.getValue().asText("unknown"))
+                        .append(Objects.toString(each.getValue(), "unknown"))
                         .append('\n');
-            for (JsonNode signal : decision.path("signals")) {
+            for (var signal : orEmpty(decision.inputs().signals())) {
                 text.append("  signal    ")
-                        .append(signal.path("name").asText())
+                        .append(signal.name())
                         .append(" = ")
-                        .append(value(signal))
+                        .append(value(signal.value(), signal.missing()))
                         .append('\n');
-                for (JsonNode input : signal.path("inputs"))
+                for (var input : signal.inputs())
                     text.append("            ")
-                            .append(input.path("question").asText())
+                            .append(input.question())
                             .append(" = ")
-                            .append(value(input))
+                            .append(value(input.value(), input.missing()))
                             .append(", on ")
-                            .append(input.path("instances").asInt())
+                            .append(input.instances())
                             .append(" instances, ")
-                            .append(Math.round(input.path("coverage").asDouble() * 100))
+                            .append(Math.round(requireNonNullElse(input.coverage(), 0.0) * 100))
                             .append(" % covered\n");
             }
-            JsonNode replays = decision.path("replays");
+            Boolean replays = decision.replays();
             text.append("  replay    ")
                     .append(
-                            replays.isNull()
+                            replays == null
                                     ? "not possible: the policy was deleted, or an earlier version of Attune decided"
-                                    : replays.asBoolean() ? "gives the same decision" : "gives ANOTHER decision")
+                                    : replays ? "gives the same decision" : "gives ANOTHER decision")
                     .append('\n');
             return text.toString();
         }
 
-        private static String value(JsonNode node) {
-            String missing = node.path("missing").asText();
-            return missing.isEmpty() ? node.path("value").asText() : "missing (" + missing + ")";
+        private static String value(@Nullable Double value, String missing) {
+            return missing.isEmpty() ? String.valueOf(value) : "missing (" + missing + ")";
         }
     }
 
@@ -325,19 +329,18 @@ public final class TuneCommands {
         public Integer call() {
             String query = message.isEmpty() ? "" : "?message=" + ApiRequest.encode(message);
             String path = which.path("/decisions/" + decision + "/" + word + query);
-            JsonNode done = context.client().call(ApiRequest.of("POST", path));
-            context.answer(done, () -> told(done));
+            var response = context.client().call(ApiRequest.of("POST", path), DecisionActionResponse.class);
+            context.answer(response, this::told);
             return 0;
         }
 
-        private String told(JsonNode done) {
-            long release = done.path("release").asLong();
-            long rollout = done.path("rollout").asLong();
+        private String told(DecisionActionResponse done) {
+            long release = requireNonNullElse(done.release(), 0L);
+            long rollout = requireNonNullElse(done.rollout(), 0L);
             if (release > 0) return "done: release " + release;
             if (rollout > 0) return "done: rollout " + rollout + " releases it";
-            if (done.path("needed").asInt() > done.path("approvals").asInt())
-                return done.path("approvals").asInt() + " of "
-                        + done.path("needed").asInt() + " approvals";
+            if (done.needed() != null && done.approvals() != null && done.needed() > done.approvals())
+                return done.approvals() + " of " + done.needed() + " approvals";
             return word.equals("revert") ? "its rollout is rolling back" : "done";
         }
     }

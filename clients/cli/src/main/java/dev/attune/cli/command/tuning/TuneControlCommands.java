@@ -1,6 +1,12 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+
+import dev.attune.api.tuning.KillSwitchList;
+import dev.attune.api.tuning.OverrideEntry;
+import dev.attune.api.tuning.OverrideInfo;
+import dev.attune.api.tuning.PinList;
+import dev.attune.api.tuning.PinResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
@@ -8,6 +14,7 @@ import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -41,21 +48,20 @@ final class TuneControlCommands {
         }
     }
 
-    private static String words(JsonNode hold) {
-        String until = hold.path("until").asText();
-        return "by " + hold.path("by").asText()
-                + (until.isEmpty() ? " until somebody ends it" : " until " + TimeFormatter.show(until));
+    private static String words(OverrideInfo hold) {
+        String until = hold.until();
+        return "by " + hold.by() + (until == null ? " until somebody ends it" : " until " + TimeFormatter.show(until));
     }
 
-    private static String holds(CommandContext context, JsonNode array, String heading) {
+    private static String holds(CommandContext context, List<OverrideEntry> overrides, String heading) {
         Table table = Table.of(heading, "BY", "SINCE", "UNTIL", "REASON");
-        for (JsonNode each : array)
+        for (var each : overrides)
             table.row(
-                    each.path("at").asText(),
-                    each.path("by").asText(),
-                    TimeFormatter.show(each.path("since").asText()),
-                    TimeFormatter.show(each.path("until").asText()),
-                    each.path("why").asText());
+                    each.at(),
+                    each.info().by(),
+                    TimeFormatter.show(each.info().since()),
+                    TimeFormatter.show(orEmpty(each.info().until())),
+                    each.info().why());
         return context.show(table);
     }
 
@@ -99,13 +105,11 @@ final class TuneControlCommands {
             if (cluster != null) query.append("&cluster=").append(ApiRequest.encode(cluster));
             String name = sign < 0 ? key : key.substring(0, sign);
             String path = which.path("/pins/" + ApiRequest.encode(name) + terms.query(query.toString()));
-            JsonNode done = context.client().call(ApiRequest.of("PUT", path));
+            var response = context.client().call(ApiRequest.of("PUT", path), PinResponse.class);
             context.answer(
-                    done,
-                    () -> name + " is pinned " + words(done)
-                            + (done.has("release")
-                                    ? ", release " + done.path("release").asLong()
-                                    : ""));
+                    response,
+                    done -> name + " is pinned " + words(done.info())
+                            + (done.release() != null ? ", release " + done.release() : ""));
             return 0;
         }
     }
@@ -145,8 +149,8 @@ final class TuneControlCommands {
 
         @Override
         public Integer call() {
-            JsonNode all = context.client().get(which.path("/pins"));
-            context.answer(all, () -> holds(context, all.path("pins"), "KEY"));
+            var response = context.client().get(which.path("/pins"), PinList.class);
+            context.answer(response, all -> holds(context, all.pins(), "KEY"));
             return 0;
         }
     }
@@ -167,8 +171,9 @@ final class TuneControlCommands {
 
         @Override
         public Integer call() {
-            JsonNode done = context.client().call(ApiRequest.of("POST", which.path("/pause" + terms.query(""))));
-            context.answer(done, () -> "paused " + which.address + ", " + words(done));
+            var response = context.client()
+                    .call(ApiRequest.of("POST", which.path("/pause" + terms.query(""))), OverrideInfo.class);
+            context.answer(response, done -> "paused " + which.address + ", " + words(done));
             return 0;
         }
     }
@@ -228,12 +233,12 @@ final class TuneControlCommands {
     record Show(CommandContext context) implements Callable<Integer> {
         @Override
         public Integer call() {
-            JsonNode all = context.client().get("/api/v1/tune/kill-switch");
+            var response = context.client().get("/api/v1/tune/kill-switch", KillSwitchList.class);
             context.answer(
-                    all,
-                    () -> all.path("off").isEmpty()
+                    response,
+                    all -> all.off().isEmpty()
                             ? "automatic tuning is on everywhere"
-                            : holds(context, all.path("off"), "OFF IN"));
+                            : holds(context, all.off(), "OFF IN"));
             return 0;
         }
     }
@@ -254,8 +259,9 @@ final class TuneControlCommands {
 
         @Override
         public Integer call() {
-            JsonNode done = context.client().call(ApiRequest.of("PUT", place.path() + terms.query("")));
-            context.answer(done, () -> "automatic tuning is off in " + place.words() + ", " + words(done));
+            var response =
+                    context.client().call(ApiRequest.of("PUT", place.path() + terms.query("")), OverrideInfo.class);
+            context.answer(response, done -> "automatic tuning is off in " + place.words() + ", " + words(done));
             return 0;
         }
     }

@@ -1,6 +1,6 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.tuning.PolicyDescription;
 import dev.attune.cli.command.support.CommandContext;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,8 +20,8 @@ final class TuneDescribeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode description = context.client().get(which.path("/description"));
-        context.answer(description, () -> description.path("yaml").asText());
+        context.answer(
+                context.client().get(which.path("/description"), PolicyDescription.class), PolicyDescription::yaml);
         return 0;
     }
 }

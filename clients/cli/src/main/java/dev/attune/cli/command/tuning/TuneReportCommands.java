@@ -1,6 +1,12 @@
 package dev.attune.cli.command.tuning;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.tuning.BacktestResponse;
+import dev.attune.api.tuning.KeyTimeline;
+import dev.attune.api.tuning.PolicyInfo;
+import dev.attune.api.tuning.ProfileResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.Durations;
@@ -64,25 +70,24 @@ final class TuneReportCommands {
             String query = "?key=" + ApiRequest.encode(key) + "&limit=" + limit;
             if (file != null) query += "&file=" + ApiRequest.encode(file);
             if (cluster != null) query += "&cluster=" + ApiRequest.encode(cluster);
-            JsonNode all = context.client().get(which.path("/timeline" + query));
-            context.answer(all, () -> text(key, all));
+            var response = context.client().get(which.path("/timeline" + query), KeyTimeline.class);
+            context.answer(response, all -> text(key, all));
             return 0;
         }
 
-        String text(String key, JsonNode all) {
+        String text(String key, KeyTimeline all) {
             List<KeyChart.Point> points = new ArrayList<>();
             Table table = Table.of("TIME", "VALUE", "WHAT", "BY", "REASON");
-            for (JsonNode each : all.path("entries")) {
-                String value = each.path("value").asText();
+            for (var each : all.entries()) {
+                String value = orEmpty(each.value());
                 if (!value.isEmpty())
-                    points.add(new KeyChart.Point(
-                            Instant.parse(each.path("time").asText()).toEpochMilli(), value));
+                    points.add(new KeyChart.Point(Instant.parse(each.time()).toEpochMilli(), value));
                 table.row(
-                        TimeFormatter.show(each.path("time").asText()),
+                        TimeFormatter.show(each.time()),
                         value.isEmpty() ? "·" : value,
-                        each.path("what").asText(),
-                        each.path("by").asText(),
-                        each.path("text").asText());
+                        each.what(),
+                        each.by(),
+                        each.text());
             }
             String chart = KeyChart.draw(points, System.currentTimeMillis(), CHART_WIDTH);
             return (chart.isEmpty() ? "" : key + "  " + chart + "\n\n") + context.show(table);
@@ -123,42 +128,39 @@ final class TuneReportCommands {
             byte[] text = InputReader.read(source, context.terminal(), context.workingDirectory());
             String query = "?seconds=" + Durations.seconds("--since", since);
             if (cluster != null) query += "&cluster=" + ApiRequest.encode(cluster);
-            JsonNode report = context.client().call(ApiRequest.raw("POST", which.path("/backtest" + query), text));
-            context.answer(report, () -> text(report));
+            var response = context.client()
+                    .call(ApiRequest.raw("POST", which.path("/backtest" + query), text), BacktestResponse.class);
+            context.answer(response, report -> text(report));
             return 0;
         }
 
-        private static String text(JsonNode report) {
+        private static String text(BacktestResponse report) {
             StringBuilder text = new StringBuilder();
-            for (JsonNode each : report.path("policies")) {
-                text.append(each.path("policy").asText())
+            for (var each : report.policies()) {
+                text.append(each.policy())
                         .append(": ")
-                        .append(each.path("changes").asInt())
+                        .append(each.changes())
                         .append(" changes in ")
-                        .append(each.path("ticks").asInt())
+                        .append(each.ticks())
                         .append(" ticks");
-                if (each.path("low").isNumber())
-                    text.append(", range ")
-                            .append(each.path("low").asText())
-                            .append(" to ")
-                            .append(each.path("high").asText());
+                if (each.low() != null)
+                    text.append(", range ").append(each.low()).append(" to ").append(each.high());
                 text.append('\n');
-                for (Map.Entry<String, JsonNode> code :
-                        each.path("refusedOrNothing").properties())
+                for (Map.Entry<String, Integer> code : each.refusedOrNothing().entrySet())
                     text.append("  ")
                             .append(code.getKey())
                             .append(' ')
-                            .append(code.getValue().asInt())
+                            .append(code.getValue())
                             .append('\n');
-                for (JsonNode change : each.path("first"))
+                for (var change : each.first())
                     text.append("  ")
-                            .append(TimeFormatter.show(change.path("time").asText()))
+                            .append(TimeFormatter.show(change.time()))
                             .append("  ")
-                            .append(change.path("from").asText())
+                            .append(change.from())
                             .append(" → ")
-                            .append(change.path("to").asText())
+                            .append(change.to())
                             .append("  ")
-                            .append(change.path("reason").asText())
+                            .append(change.reason())
                             .append('\n');
             }
             return text.isEmpty() ? "the file contains no tuning policy\n" : text.toString();
@@ -189,27 +191,27 @@ final class TuneReportCommands {
         public Integer call() throws InterruptedException {
             ApiRequest learn = ApiRequest.of("POST", which.path("/profile"));
             if (trial.cohort > 0) {
-                JsonNode policy = context.client().get(which.path(""));
+                PolicyInfo policy =
+                        context.client().get(which.path(""), PolicyInfo.class).body();
                 learn = ApiRequest.json(
                         "POST", which.path("/profile"), new ProfileTrials(context, policy, trial).run());
             }
-            JsonNode found = context.client().call(learn);
+            var response = context.client().call(learn, ProfileResponse.class);
             context.answer(
-                    found,
-                    () -> found.has("knee")
+                    response,
+                    found -> found.knee() != null
                             ? "the metric has a knee: the goal is missed at "
-                                    + MetricChart.format(
-                                            found.at("/knee/missed").asDouble()) + " and met at "
-                                    + MetricChart.format(found.at("/knee/met").asDouble())
+                                    + MetricChart.format(found.knee().missed()) + " and met at "
+                                    + MetricChart.format(found.knee().met())
                                     + ", and further values change little. No gain fits; a policy without a gain finds the value by measuring."
                             : String.format(
                                     Locale.ROOT,
                                     "gain %s from %d values, R² %.2f, noise %.1f %%, delay %d ticks",
-                                    found.path("gain").asText(),
-                                    found.path("settings").asInt(),
-                                    found.path("r2").asDouble(),
-                                    found.path("noise").asDouble() * 100,
-                                    found.path("delayTicks").asInt()));
+                                    found.gain(),
+                                    found.settings(),
+                                    found.r2(),
+                                    requireNonNullElse(found.noise(), 0.0) * 100,
+                                    found.delayTicks()));
             return 0;
         }
     }

@@ -1,8 +1,15 @@
 package dev.attune.cli.command.tuning;
 
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.signals.QueryResponse;
+import dev.attune.api.tuning.KeyTimeline;
+import dev.attune.api.tuning.PolicyDescription;
+import dev.attune.api.tuning.PolicyInfo;
+import dev.attune.api.tuning.PolicyList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
@@ -16,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
@@ -47,17 +55,16 @@ final class TuneStatusCommand implements Callable<Integer> {
             throw new IllegalArgumentException(address + " (expected: env, env/app or env/app/policy)");
         long seconds = Durations.seconds("--since", since);
         ApiClient client = context.client();
-        ObjectNode all = CliJson.object();
-        ArrayNode statuses = all.putArray("policies");
-        for (JsonNode policy : client.get("/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/tune")
-                .path("policies")) {
-            if (parts.length > 1 && !parts[1].equals(policy.path("application").asText())) continue;
-            if (parts.length > 2 && !parts[2].equals(policy.path("policy").asText())) continue;
+        var response = client.get("/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/tune", PolicyList.class);
+        List<Status> statuses = new ArrayList<>();
+        for (PolicyInfo policy : response.body().policies()) {
+            if (parts.length > 1 && !parts[1].equals(policy.application())) continue;
+            if (parts.length > 2 && !parts[2].equals(policy.policy())) continue;
             statuses.add(fetchStatus(client, policy, seconds));
         }
         if (statuses.isEmpty() && parts.length == 3)
             throw new AttuneException(ErrorCode.NOT_FOUND, "There is no policy " + address + ".");
-        context.answer(all, () -> {
+        context.answer(CliJson.tree(Map.of("policies", statuses)), () -> {
             List<String> texts = new ArrayList<>();
             statuses.forEach(status -> texts.add(draw(status)));
             return texts.isEmpty()
@@ -67,92 +74,108 @@ final class TuneStatusCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static ObjectNode fetchStatus(ApiClient client, JsonNode policy, long seconds) {
-        String environment = policy.path("environment").asText();
-        String application = policy.path("application").asText();
-        String tune = TuneCommands.application(environment, application);
-        ObjectNode status = policy.deepCopy();
-        JsonNode description = client.get(
-                tune + "/policies/" + ApiRequest.encode(policy.path("policy").asText()) + "/description");
-        status.set("description", description);
+    /**
+     * One policy in the output.
+     *
+     * @param metric a {@link QueryResponse}, or only its field {@code missing} if the query failed
+     */
+    private record Status(
+            @JsonUnwrapped PolicyInfo info, PolicyDescription description, JsonNode metric, List<Value> values) {}
+
+    private record Value(String time, String value) {}
+
+    private static Status fetchStatus(ApiClient client, PolicyInfo policy, long seconds) {
+        String tune = TuneCommands.application(policy.environment(), policy.application());
+        PolicyDescription description = client.get(
+                        tune + "/policies/" + ApiRequest.encode(policy.policy()) + "/description",
+                        PolicyDescription.class)
+                .body();
+        JsonNode metric;
         try {
-            status.set(
-                    "metric",
-                    new LiveMetrics(client, environment, application)
-                            .query(description.path("expression").asText(), seconds, COLUMNS));
+            metric = new LiveMetrics(client, policy.environment(), policy.application())
+                    .query(description.expression(), seconds, COLUMNS)
+                    .json();
         } catch (AttuneException e) {
-            status.putObject("metric").put("missing", e.getMessage());
+            metric = CliJson.object().put("missing", e.getMessage());
         }
-        ArrayNode values = status.putArray("values");
-        if (!policy.path("problem").asText().isEmpty()) return status;
-        String query = "?limit=" + TIMELINE_ENTRIES;
-        for (String name : List.of("key", "file", "cluster"))
-            query += "&" + name + "=" + ApiRequest.encode(policy.path(name).asText());
-        for (JsonNode entry : client.get(tune + "/timeline" + query).path("entries"))
-            if (entry.has("value"))
-                values.addObject()
-                        .put("time", entry.path("time").asText())
-                        .put("value", entry.path("value").asText());
-        return status;
+        return new Status(
+                policy,
+                description,
+                metric,
+                policy.problem().isEmpty() ? fetchValues(client, tune, policy.definition()) : List.of());
     }
 
-    private static String draw(JsonNode status) {
-        JsonNode description = status.path("description");
-        JsonNode metric = status.path("metric");
-        JsonNode values = status.path("values");
-        boolean condition = status.path("method").asText().equals("threshold");
-        String state = TuneCommands.ListAll.state(status);
+    private static List<Value> fetchValues(ApiClient client, String tune, PolicyInfo.Definition target) {
+        String path = tune + "/timeline?limit=" + TIMELINE_ENTRIES + "&key=" + ApiRequest.encode(target.key())
+                + "&file=" + ApiRequest.encode(target.file()) + "&cluster=" + ApiRequest.encode(target.cluster());
+        List<Value> values = new ArrayList<>();
+        for (KeyTimeline.Entry entry :
+                client.get(path, KeyTimeline.class).body().entries())
+            if (entry.value() != null) values.add(new Value(entry.time(), entry.value()));
+        return values;
+    }
+
+    private static String draw(Status status) {
+        PolicyInfo policy = status.info();
+        PolicyDescription description = status.description();
+        QueryResponse.Result metric =
+                CliJson.read(status.metric(), QueryResponse.class).result();
+        List<Value> values = status.values();
+        boolean condition = policy.definition().method().equals("threshold");
+        String state = TuneCommands.ListAll.state(policy);
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
                 "%s/%s/%s  %s%s%n",
-                status.path("environment").asText(),
-                status.path("application").asText(),
-                status.path("policy").asText(),
-                status.path("mode").asText(),
+                policy.environment(),
+                policy.application(),
+                policy.policy(),
+                policy.definition().mode(),
                 state.isEmpty() ? "" : ", " + state));
         text.append(condition ? "  when    " : "  metric  ")
-                .append(description.path("expression").asText().strip())
+                .append(description.expression().strip())
                 .append(" is ")
                 .append(describeValue(metric, condition))
                 .append('\n');
-        double goal = description.path("goal").asDouble(Double.NaN);
+        double goal = requireNonNullElse(description.goal(), Double.NaN);
         if (!Double.isNaN(goal))
             text.append("  goal    ")
-                    .append(description.path("direction").asText())
+                    .append(description.direction())
                     .append(' ')
                     .append(MetricChart.format(goal))
                     .append('\n');
         text.append("  value   ")
-                .append(status.path("key").asText())
+                .append(policy.definition().key())
                 .append(" is ")
-                .append(values.path(values.size() - 1).path("value").asText("unknown"))
+                .append(
+                        values.isEmpty()
+                                ? "unknown"
+                                : values.get(values.size() - 1).value())
                 .append('\n');
-        text.append(drawCharts(metric.path("points"), goal, condition, values));
-        if (status.has("last"))
-            text.append("  ")
-                    .append(status.path("last").path("sentence").asText())
-                    .append('\n');
+        text.append(drawCharts(orEmpty(metric.points()), goal, condition, values));
+        if (policy.state().last() != null)
+            text.append("  ").append(policy.state().last().result().sentence()).append('\n');
         return text.toString();
     }
 
-    private static String describeValue(JsonNode metric, boolean condition) {
-        if (!metric.has("value")) return "missing (" + metric.path("missing").asText() + ")";
-        double value = metric.path("value").asDouble();
+    private static String describeValue(QueryResponse.Result metric, boolean condition) {
+        if (metric.value() == null) return "missing (" + metric.missing() + ")";
+        double value = metric.value();
         return condition ? Boolean.toString(value != 0) : MetricChart.format(value);
     }
 
-    private static String drawCharts(JsonNode points, double goal, boolean condition, JsonNode values) {
+    private static String drawCharts(
+            List<QueryResponse.Point> points, double goal, boolean condition, List<Value> values) {
         if (points.isEmpty()) return "";
         double[] measured = new double[points.size()];
         double[] applied = new double[points.size()];
         StringBuilder held = new StringBuilder();
         for (int i = 0; i < measured.length; i++) {
-            measured[i] = points.path(i).path("value").asDouble(Double.NaN);
+            measured[i] = requireNonNullElse(points.get(i).value(), Double.NaN);
             held.append(Double.isNaN(measured[i]) ? '·' : measured[i] != 0 ? '█' : '▁');
             // The last column also shows a change of the current metric step.
             Instant at = i == measured.length - 1
                     ? Instant.MAX
-                    : Instant.parse(points.path(i).path("at").asText());
+                    : Instant.parse(points.get(i).at());
             applied[i] = findValueAt(values, at);
         }
         String chart = condition ? MetricChart.label("when") + held + "\n" : MetricChart.draw(measured, goal);
@@ -162,17 +185,15 @@ final class TuneStatusCommand implements Callable<Integer> {
             chart += MetricChart.label("value") + Sparkline.of(applied) + " " + MetricChart.format(range.getMin())
                     + (range.getMax() > range.getMin() ? " to " + MetricChart.format(range.getMax()) : "") + "\n";
         if (chart.isEmpty()) return "";
-        String start = TimeFormatter.show(points.path(0).path("at").asText());
+        String start = TimeFormatter.show(points.get(0).at());
         return chart + " ".repeat(MetricChart.LABEL_WIDTH) + start
                 + " ".repeat(Math.max(1, measured.length - start.length() - "now".length())) + "now\n";
     }
 
     /** Returns the number that the key had at a time; NaN before its first release and for a string. */
-    private static double findValueAt(JsonNode values, Instant at) {
+    private static double findValueAt(List<Value> values, Instant at) {
         double value = Double.NaN;
-        for (JsonNode each : values)
-            if (!Instant.parse(each.path("time").asText()).isAfter(at))
-                value = each.path("value").asDouble(Double.NaN);
+        for (var each : values) if (!Instant.parse(each.time()).isAfter(at)) value = MetricChart.parse(each.value());
         return value;
     }
 }

@@ -1,8 +1,7 @@
 package dev.attune.cli.command.tuning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
@@ -76,7 +75,7 @@ final class TuneSuggestCommand implements Callable<Integer> {
         String[] parts = which.parts();
         ApiClient client = context.client();
         LiveMetrics metrics = new LiveMetrics(client, parts[0], parts[1]);
-        int instances = metrics.list().path("instances").asInt();
+        int instances = metrics.list().instances();
         if (instances == 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
@@ -89,19 +88,26 @@ final class TuneSuggestCommand implements Callable<Integer> {
                         target.file(), Bytes.wrap(files.content(target, null).bytes())),
                 Map.of());
         PresetAdvisor advisor = new PresetAdvisor(metrics::evaluate, keys);
-        ObjectNode result = CliJson.object().put("instances", instances);
-        advisor.observations().forEach(result.putArray("observations")::add);
-        ArrayNode policies = result.putArray("policies");
+        List<Proposal> policies = new ArrayList<>();
         for (PresetAdvisor.Suggestion each : advisor.suggestions()) {
-            ObjectNode policy =
-                    policies.addObject().put("name", each.target().name()).put("yaml", toYaml(each, target));
-            if (!keys.containsKey(each.target().key()))
-                policy.put("missingKey", each.target().key()).put("current", each.current());
+            boolean missing = !keys.containsKey(each.target().key());
+            policies.add(new Proposal(
+                    each.target().name(),
+                    toYaml(each, target),
+                    missing ? each.target().key() : null,
+                    missing ? each.current() : null));
         }
-        context.answer(result, () -> toText(result, target));
+        var result = new Result(instances, advisor.observations(), policies);
+        context.answer(CliJson.tree(result), () -> toText(result, target));
         if (save) policies.forEach(policy -> release(client, target, policy));
         return 0;
     }
+
+    private record Result(int instances, List<String> observations, List<Proposal> policies) {}
+
+    /** A suggested policy. It has a key and the value in use if the file lacks that key. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record Proposal(String name, String yaml, @Nullable String missingKey, @Nullable Integer current) {}
 
     private Coordinate findTarget(FileApi files, String environment, String application) {
         String name = file;
@@ -135,37 +141,33 @@ final class TuneSuggestCommand implements Callable<Integer> {
         return name.matches("\\w[\\w.-]*") ? name : "'" + name + "'";
     }
 
-    private String toText(JsonNode result, Coordinate target) {
-        int instances = result.path("instances").asInt();
+    private String toText(Result result, Coordinate target) {
+        int instances = result.instances();
         StringBuilder text = new StringBuilder(
                 "# " + which.address + " has " + instances + (instances == 1 ? " instance.\n" : " instances.\n"));
-        result.path("observations")
-                .forEach(each -> text.append("# ").append(each.asText()).append('\n'));
-        if (result.path("observations").isEmpty())
+        result.observations().forEach(each -> text.append("# ").append(each).append('\n'));
+        if (result.observations().isEmpty())
             text.append(
                     "# No pool, web server, executor or cache has reported for 30 seconds. See attune signals list.\n");
         List<String> documents = new ArrayList<>();
-        for (JsonNode policy : result.path("policies")) {
-            documents.add(policy.path("yaml").asText());
-            if (policy.has("missingKey") && !save)
+        for (var policy : result.policies()) {
+            documents.add(policy.yaml());
+            if (policy.missingKey() != null && !save)
                 text.append("# First run: attune set ")
                         .append(FileAddress.show(target))
                         .append(' ')
-                        .append(policy.path("missingKey").asText())
+                        .append(policy.missingKey())
                         .append(' ')
-                        .append(policy.path("current").asInt())
+                        .append(policy.current())
                         .append('\n');
         }
         if (!documents.isEmpty()) text.append("# Check that every value in an envelope is safe for your system.\n");
         return text + String.join("---\n", documents);
     }
 
-    private void release(ApiClient client, Coordinate target, JsonNode policy) {
-        Coordinate saved = new Coordinate(
-                target.environment(),
-                target.application(),
-                target.cluster(),
-                policy.path("name").asText() + ".policy");
+    private void release(ApiClient client, Coordinate target, Proposal policy) {
+        Coordinate saved =
+                new Coordinate(target.environment(), target.application(), target.cluster(), policy.name() + ".policy");
         FileApi files = new FileApi(client);
         if (files.list(saved.environment(), saved.application(), saved.cluster())
                 .findValuesAsText("file")
@@ -173,16 +175,16 @@ final class TuneSuggestCommand implements Callable<Integer> {
             context.terminal().say(FileAddress.show(saved) + " exists and was not changed");
             return;
         }
-        if (policy.has("missingKey")) {
-            String key = policy.path("missingKey").asText();
-            String value = policy.path("current").asText();
+        if (policy.missingKey() != null) {
+            String key = policy.missingKey();
+            String value = String.valueOf(policy.current());
             client.call(ApiRequest.raw(
                     "PUT",
                     FileAddress.path(target, "/keys/" + key) + "&message=" + ApiRequest.encode(MESSAGE),
                     value.getBytes(StandardCharsets.UTF_8)));
             context.terminal().say("set " + key + " to " + value + " in " + FileAddress.show(target));
         }
-        byte[] text = policy.path("yaml").asText().getBytes(StandardCharsets.UTF_8);
+        byte[] text = policy.yaml().getBytes(StandardCharsets.UTF_8);
         JsonNode release = files.put(saved, text, MESSAGE, 0L);
         context.terminal().say("released " + FileAddress.show(saved) + " as release " + FileApi.release(release));
         PolicyPreview.print(context, saved, text);

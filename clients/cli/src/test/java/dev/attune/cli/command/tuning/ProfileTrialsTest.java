@@ -3,14 +3,14 @@ package dev.attune.cli.command.tuning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.cli.output.CliJson;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 final class ProfileTrialsTest {
-    private static JsonNode range(String text) {
-        return CliJson.parse(text.getBytes(StandardCharsets.UTF_8));
+    private static PolicyInfo.Range range(String text) {
+        return CliJson.read(CliJson.parse(text.getBytes(StandardCharsets.UTF_8)), PolicyInfo.Range.class);
     }
 
     @Test
@@ -26,7 +26,6 @@ final class ProfileTrialsTest {
 
     @Test
     void aPolicyWithoutARange_needsValues() {
-        assertThatThrownBy(() -> ProfileTrials.levels(range("{}").path("range"), 5))
-                .hasMessageContaining("expected: values to try");
+        assertThatThrownBy(() -> ProfileTrials.levels(null, 5)).hasMessageContaining("expected: values to try");
     }
 }

@@ -1,9 +1,11 @@
 package dev.attune.autopilot.tuning.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.emptyToNull;
+import static dev.attune.api.ApiValues.time;
+
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.tuning.KeyTimeline;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.AppPolicies;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
@@ -16,7 +18,6 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
-import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -42,14 +43,14 @@ public final class KeyTimelineService {
     private record Line(long atMillis, String what, String by, String value, String text, long number) {}
 
     /** The newest entries, oldest first. Fails with {@code NOT_FOUND}. */
-    public CompletableFuture<ObjectNode> of(Principal caller, Coordinate file, String key, int limit) {
+    public CompletableFuture<KeyTimeline> of(Principal caller, Coordinate file, String key, int limit) {
         caller.require(file, Verb.READ);
         return reads.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE).thenCompose(found -> {
             Pointer pointer = found.map(Pointer::decode)
                     .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "There is no file " + file + "."));
             return views.released(file, key, pointer.latest(), RELEASES_MAX).thenCompose(releases -> {
                 List<Line> lines = released(releases);
-                return decided(caller, file, key, limit, lines).thenApply(done -> json(lines, limit));
+                return decided(caller, file, key, limit, lines).thenApply(done -> toTimeline(lines, limit));
             });
         });
     }
@@ -117,19 +118,17 @@ public final class KeyTimelineService {
                         shown.entry().number()));
     }
 
-    private static ObjectNode json(List<Line> lines, int limit) {
-        lines.sort(Comparator.comparingLong(Line::atMillis));
-        ObjectNode json = Json.object();
-        ArrayNode array = json.putArray("entries");
-        for (Line each : lines.subList(Math.max(0, lines.size() - limit), lines.size())) {
-            ObjectNode one = array.addObject()
-                    .put("time", TuneJson.time(each.atMillis()))
-                    .put("what", each.what())
-                    .put("by", each.by())
-                    .put("text", each.text())
-                    .put("number", each.number());
-            if (!each.value().isEmpty()) one.put("value", each.value());
-        }
-        return json;
+    private static KeyTimeline toTimeline(List<Line> lines, int limit) {
+        return new KeyTimeline(lines.stream()
+                .sorted(Comparator.comparingLong(Line::atMillis))
+                .skip(Math.max(0, lines.size() - limit))
+                .map(each -> new KeyTimeline.Entry(
+                        time(each.atMillis()),
+                        each.what(),
+                        each.by(),
+                        each.text(),
+                        each.number(),
+                        emptyToNull(each.value())))
+                .toList());
     }
 }

@@ -1,8 +1,13 @@
 package dev.attune.autopilot.tuning.api;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.positiveOrNull;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.tuning.KillSwitchList;
+import dev.attune.api.tuning.OverrideInfo;
+import dev.attune.api.tuning.PinList;
+import dev.attune.api.tuning.PinResponse;
 import dev.attune.autopilot.tuning.service.OverrideService;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.http.Reply;
@@ -32,21 +37,26 @@ public final class OverrideRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get(
                         CLUSTER, Permission.READ, "listKillSwitches", request -> holds.killSwitches(request.principal())
-                                .thenApply(set -> Reply.json(200, TuneJson.holds("off", set))))
+                                .thenApply(set -> Reply.json(200, new KillSwitchList(TuneJson.holds(set)))))
+                .returns(200, KillSwitchList.class)
                 .summary("Where automation is switched off: cluster, environments, applications."));
         off(table, CLUSTER, "switchTuningOff", "Switches automation off in the whole cluster.");
         table.add(Route.delete(CLUSTER, Permission.ADMIN, "switchTuningOn", this::on)
+                .returns(204)
                 .summary("Switches automation on again in the whole cluster."));
         off(table, ENVIRONMENT, "switchEnvironmentTuningOff", "Switches automation off in an environment.");
         table.add(Route.delete(ENVIRONMENT, Permission.ADMIN, "switchEnvironmentTuningOn", this::on)
                 .needs(Verb.ADMIN)
+                .returns(204)
                 .summary("Switches automation on again in an environment."));
         off(table, APPLICATION, "switchApplicationTuningOff", "Switches automation of an application off.");
         table.add(Route.delete(APPLICATION, Permission.PUBLISH, "switchApplicationTuningOn", this::on)
                 .needs(Verb.RELEASE)
+                .returns(204)
                 .summary("Switches automation of an application on again."));
         table.add(Route.get(PINS, Permission.READ, "listPins", this::pins)
                 .needs(Verb.READ)
+                .returns(200, PinList.class)
                 .summary("The keys of an application that people keep from automation."));
         table.add(Route.put(PIN, Permission.PUBLISH, "pinKey", this::pin)
                 .needs(Verb.RELEASE)
@@ -55,9 +65,11 @@ public final class OverrideRoutes implements Routes {
                 .query("file", "the file that holds it; application.yaml when absent")
                 .query("cluster", "cluster of the file; default when absent")
                 .query("message", "why, in your words")
+                .returns(200, PinResponse.class)
                 .summary("Keeps a key from automation, and sets it first when a value is given."));
         table.add(Route.delete(PIN, Permission.PUBLISH, "unpinKey", this::unpin)
                 .needs(Verb.RELEASE)
+                .returns(204)
                 .summary("Gives a key back to automation."));
     }
 
@@ -66,6 +78,7 @@ public final class OverrideRoutes implements Routes {
         Route route = Route.put(path, permission, operation, this::off)
                 .query("seconds", "for how long; until it is switched on when absent")
                 .query("message", "why, in your words")
+                .returns(200, OverrideInfo.class)
                 .summary(summary);
         if (path.equals(ENVIRONMENT)) route = route.needs(Verb.ADMIN);
         if (path.equals(APPLICATION)) route = route.needs(Verb.RELEASE);
@@ -94,7 +107,7 @@ public final class OverrideRoutes implements Routes {
 
     private CompletableFuture<Reply> pins(Request request) {
         return holds.pins(request.principal(), place(request, "env"), place(request, "app"))
-                .thenApply(set -> Reply.json(200, TuneJson.holds("pins", set)));
+                .thenApply(set -> Reply.json(200, new PinList(TuneJson.holds(set))));
     }
 
     private CompletableFuture<Reply> pin(Request request) {
@@ -105,11 +118,8 @@ public final class OverrideRoutes implements Routes {
                         request.query("value"),
                         request.queryLong("seconds", 0),
                         FileRequests.message(request))
-                .thenApply(pinned -> {
-                    ObjectNode json = TuneJson.hold(pinned.hold());
-                    if (pinned.release() > 0) json.put("release", pinned.release());
-                    return Reply.json(200, json);
-                });
+                .thenApply(pinned -> Reply.json(
+                        200, new PinResponse(TuneJson.hold(pinned.hold()), positiveOrNull(pinned.release()))));
     }
 
     private CompletableFuture<Reply> unpin(Request request) {

@@ -1,7 +1,19 @@
 package dev.attune.autopilot.tuning.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.attune.api.ApiValues.finiteOrNull;
+import static dev.attune.api.ApiValues.positiveOrNull;
+import static dev.attune.api.ApiValues.time;
+import static dev.attune.api.ApiValues.timeOrNull;
+
+import dev.attune.api.tuning.BacktestResponse;
+import dev.attune.api.tuning.DecisionExplanation;
+import dev.attune.api.tuning.DecisionInfo;
+import dev.attune.api.tuning.DecisionList;
+import dev.attune.api.tuning.DecisionResult;
+import dev.attune.api.tuning.OverrideEntry;
+import dev.attune.api.tuning.OverrideInfo;
+import dev.attune.api.tuning.PolicyInfo;
+import dev.attune.api.tuning.ProfileResponse;
 import dev.attune.autopilot.tuning.service.BacktestService;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.AppPolicies;
@@ -9,16 +21,17 @@ import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.GainProfile;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.ManualOverride;
-import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
-import dev.attune.http.Json;
 import dev.attune.tuning.backtest.Backtest;
 import dev.attune.tuning.decision.ClimbDecision;
 import dev.attune.tuning.decision.ClimbTick;
 import dev.attune.tuning.decision.RecordedDecision;
 import dev.attune.tuning.expression.Evaluation;
-import java.time.Instant;
+import dev.attune.tuning.policy.TuningPolicy;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -26,35 +39,40 @@ import org.jspecify.annotations.Nullable;
 
 /** Policies and decisions as the API shows them. */
 final class TuneJson {
+    private static final PolicyInfo.State NO_STATE =
+            new PolicyInfo.State(null, null, null, null, null, null, null, null, null);
+
     private TuneJson() {}
 
-    static ObjectNode policy(AppPolicies app, LoadedPolicy policy, long nowMillis) {
-        ObjectNode json = Json.object()
-                .put("environment", policy.id().environment())
-                .put("application", policy.id().application())
-                .put("policy", policy.id().name())
-                .put("version", policy.version())
-                .put("owner", policy.spec().metadata().owner())
-                .put("mode", word(policy.spec().mode()))
-                .put("method", method(policy))
-                .put("policyFile", policy.file().file())
-                .put("cluster", policy.file().cluster())
-                .put("file", policy.spec().action().file())
-                .put("key", policy.key())
-                .put("strategy", word(policy.spec().action().strategy()))
-                .put("tickSeconds", policy.spec().rhythm().tickMillis() / 1_000)
-                .put("windowSeconds", policy.spec().warmUpMillis() / 1_000);
-        json.put("metricStepMillis", policy.spec().rhythm().steps().millis());
-        policy.spec().action().range().ifPresent(range -> json.putObject("range")
-                .put("min", range.min())
-                .put("max", range.max())
-                .put("step", range.step())
-                .put("scale", word(range.scale())));
-        json.put("off", app.survey().killed(policy.id(), nowMillis));
-        json.put("pinned", app.survey().pinned(policy.id(), policy.key(), nowMillis));
-        json.put("problem", problem(app, policy));
-        app.survey().state(policy.id()).ifPresent(state -> state(json, state));
-        return json;
+    static PolicyInfo policy(AppPolicies app, LoadedPolicy policy, long nowMillis) {
+        PolicyId id = policy.id();
+        TuningPolicy spec = policy.spec();
+        return new PolicyInfo(
+                id.environment(),
+                id.application(),
+                id.name(),
+                new PolicyInfo.Definition(
+                        policy.version(),
+                        spec.metadata().owner(),
+                        word(spec.mode()),
+                        method(policy),
+                        policy.file().file(),
+                        policy.file().cluster(),
+                        spec.action().file(),
+                        policy.key(),
+                        word(spec.action().strategy())),
+                new PolicyInfo.Timing(
+                        spec.rhythm().tickMillis() / 1_000,
+                        spec.warmUpMillis() / 1_000,
+                        spec.rhythm().steps().millis()),
+                spec.action()
+                        .range()
+                        .map(range -> new PolicyInfo.Range(range.min(), range.max(), range.step(), word(range.scale())))
+                        .orElse(null),
+                app.survey().killed(id, nowMillis),
+                app.survey().pinned(id, policy.key(), nowMillis),
+                problem(app, policy),
+                app.survey().state(id).map(TuneJson::toState).orElse(NO_STATE));
     }
 
     /** Why the policy decides nothing; empty when it does. */
@@ -74,211 +92,187 @@ final class TuneJson {
         return name.replace("By", "").toLowerCase(Locale.ROOT);
     }
 
-    private static void state(ObjectNode json, PolicyState state) {
-        json.put("decisions", state.number());
-        json.put("value", state.expected());
-        json.put("lastGood", state.lastGood());
-        json.put("tripped", state.tripped());
-        json.put("goalLost", state.health().goalLost());
+    private static PolicyInfo.State toState(PolicyState state) {
         DecisionEntry.Said last = state.last();
-        if (last != null) {
-            ObjectNode shown =
-                    json.putObject("last").put("decision", state.number()).put("time", time(state.atMillis()));
-            said(shown, last);
-        }
         PolicyState.Asked asked = state.asked();
-        if (asked != null) {
-            ObjectNode open = json.putObject("waiting")
-                    .put("decision", asked.decision())
-                    .put("from", asked.from())
-                    .put("to", asked.to())
-                    .put("until", time(asked.untilMillis()));
-            ArrayNode approvers = open.putArray("approvers");
-            asked.approvers().forEach(approvers::add);
-        }
         PolicyState.Moving moving = state.moving();
-        if (moving != null)
-            json.putObject("rollout")
-                    .put("rollout", moving.rollout())
-                    .put("decision", moving.decision())
-                    .put("from", moving.from())
-                    .put("to", moving.to())
-                    .put("trial", moving.trial() != null);
         PolicyState.Verifying verifying = state.verifying();
-        if (verifying != null)
-            json.putObject("verifying")
-                    .put("since", time(verifying.sinceMillis()))
-                    .put("before", verifying.before());
+        return new PolicyInfo.State(
+                state.number(),
+                state.expected(),
+                state.lastGood(),
+                state.tripped(),
+                state.health().goalLost(),
+                last == null ? null : new PolicyInfo.Last(state.number(), time(state.atMillis()), toResult(last)),
+                asked == null
+                        ? null
+                        : new PolicyInfo.Waiting(
+                                asked.decision(),
+                                asked.from(),
+                                asked.to(),
+                                time(asked.untilMillis()),
+                                asked.approvers()),
+                moving == null
+                        ? null
+                        : new PolicyInfo.Moving(
+                                moving.rollout(),
+                                moving.decision(),
+                                moving.from(),
+                                moving.to(),
+                                moving.trial() != null),
+                verifying == null ? null : new PolicyInfo.Verifying(time(verifying.sinceMillis()), verifying.before()));
     }
 
-    private static void said(ObjectNode json, DecisionEntry.Said said) {
-        json.put("outcome", said.outcome())
-                .put("code", said.code())
-                .put("key", said.key())
-                .put("from", said.from())
-                .put("to", said.to())
-                .put("sentence", said.sentence());
+    private static DecisionResult toResult(DecisionEntry.Said said) {
+        return new DecisionResult(said.outcome(), said.code(), said.key(), said.from(), said.to(), said.sentence());
     }
 
-    static ObjectNode decision(PolicyId id, PolicyQueryService.Shown shown) {
+    static DecisionInfo decision(PolicyId id, PolicyQueryService.Shown shown) {
         DecisionEntry entry = shown.entry();
-        ObjectNode json = Json.object()
-                .put("policy", id.name())
-                .put("decision", entry.number())
-                .put("time", time(entry.atMillis()));
-        said(json, entry.said());
-        if (entry.made().release() > 0) json.put("release", entry.made().release());
-        if (entry.made().rollout() > 0) json.put("rollout", entry.made().rollout());
-        ArrayNode outcomes = json.putArray("then");
-        for (OutcomeEntry each : shown.outcomes()) {
-            ObjectNode one = outcomes.addObject()
-                    .put("what", each.what().name())
-                    .put("time", time(each.atMillis()))
-                    .put("by", each.by())
-                    .put("sentence", each.sentence());
-            if (each.release() > 0) one.put("release", each.release());
+        var followUps = shown.outcomes().stream()
+                .map(each -> new DecisionInfo.FollowUp(
+                        each.what().name(),
+                        time(each.atMillis()),
+                        each.by(),
+                        each.sentence(),
+                        positiveOrNull(each.release())))
+                .toList();
+        return new DecisionInfo(
+                id.name(),
+                entry.number(),
+                time(entry.atMillis()),
+                toResult(entry.said()),
+                positiveOrNull(entry.made().release()),
+                positiveOrNull(entry.made().rollout()),
+                followUps);
+    }
+
+    static DecisionList.Entry folded(PolicyId id, PolicyQueryService.Folded folded) {
+        return new DecisionList.Entry(decision(id, folded.newest()), folded.count(), time(folded.sinceMillis()));
+    }
+
+    /** Returns a decision with all its inputs. */
+    static DecisionExplanation explained(PolicyId id, PolicyQueryService.Shown shown, @Nullable Boolean replays) {
+        DecisionEntry entry = shown.entry();
+        DecisionInfo info = decision(id, shown);
+        if (ClimbDecision.isOne(entry.recordBytes())) {
+            ClimbDecision climb = ClimbDecision.read(entry.recordBytes());
+            return new DecisionExplanation(
+                    info, entry.term(), replays, entry.record(), toReasoning(climb), toInputs(climb));
         }
-        return json;
+        RecordedDecision recorded = RecordedDecision.read(entry.recordBytes());
+        return new DecisionExplanation(
+                info, entry.term(), replays, entry.record(), toReasoning(recorded), toInputs(recorded));
     }
 
-    static ObjectNode folded(PolicyId id, PolicyQueryService.Folded folded) {
-        return decision(id, folded.newest()).put("repeats", folded.count()).put("since", time(folded.sinceMillis()));
+    private static DecisionExplanation.Reasoning toReasoning(ClimbDecision climb) {
+        return new DecisionExplanation.Reasoning(
+                climb.version(),
+                word(climb.tick().mode()),
+                climb.reason(),
+                climb.candidate().text(),
+                null,
+                null,
+                climb.tick().acknowledged(),
+                null,
+                climb.after().tripped(),
+                null);
     }
 
-    /** Everything that a decision rests on. */
-    static ObjectNode explained(PolicyId id, PolicyQueryService.Shown shown, @Nullable Boolean replays) {
-        ObjectNode json = decision(id, shown);
-        DecisionEntry entry = shown.entry();
-        json.put("term", entry.term());
-        if (replays == null) json.putNull("replays");
-        else json.put("replays", replays);
-        json.put("record", entry.record());
-        if (climbs(entry)) climbed(json, ClimbDecision.read(entry.recordBytes()));
-        else ruled(json, RecordedDecision.read(entry.recordBytes()));
-        return json;
+    private static DecisionExplanation.Reasoning toReasoning(RecordedDecision recorded) {
+        return new DecisionExplanation.Reasoning(
+                recorded.version(),
+                word(recorded.tick().mode()),
+                recorded.proposal().reason(),
+                recorded.proposal().to().text(),
+                recorded.guards().clamped(),
+                recorded.guards().detail(),
+                recorded.tick().acknowledged(),
+                recorded.tick().lastGood().text(),
+                recorded.after().tripped(),
+                recorded.guards().passed());
     }
 
-    private static boolean climbs(DecisionEntry entry) {
-        return ClimbDecision.isOne(entry.recordBytes());
-    }
-
-    private static void climbed(ObjectNode json, ClimbDecision recorded) {
-        json.put("version", recorded.version());
-        json.put("mode", word(recorded.tick().mode()));
-        json.put("reason", recorded.reason());
-        json.put("wanted", recorded.candidate().text());
-        json.put("acknowledged", recorded.tick().acknowledged());
-        json.put("tripped", recorded.after().tripped());
-        ObjectNode evidence = json.putObject("evidence");
-        ClimbTick.Measured measured = recorded.tick().measured();
-        number(evidence, "reward", measured.reward());
-        number(evidence, "difference", measured.difference());
-        number(evidence, "standardError", measured.standardError());
+    private static DecisionExplanation.Inputs toInputs(ClimbDecision climb) {
+        ClimbTick.Measured measured = climb.tick().measured();
+        Map<String, @Nullable Object> evidence = new LinkedHashMap<>();
+        evidence.put("reward", finiteOrNull(measured.reward()));
+        evidence.put("difference", finiteOrNull(measured.difference()));
+        evidence.put("standardError", finiteOrNull(measured.standardError()));
         evidence.put("windows", measured.windows());
-        number(evidence, "load", measured.load());
-        number(evidence, "candidateLoad", measured.candidateLoad());
-        evidence.put("trying", recorded.tick().trial().trying());
-        evidence.put("instances", recorded.tick().trial().instances());
-        number(evidence, "regretToday", recorded.after().search().regret());
-        json.put("missing", measured.missing());
+        evidence.put("load", finiteOrNull(measured.load()));
+        evidence.put("candidateLoad", finiteOrNull(measured.candidateLoad()));
+        evidence.put("trying", climb.tick().trial().trying());
+        evidence.put("instances", climb.tick().trial().instances());
+        evidence.put("regretToday", finiteOrNull(climb.after().search().regret()));
+        return new DecisionExplanation.Inputs(evidence, null, measured.missing());
     }
 
-    private static void ruled(ObjectNode json, RecordedDecision recorded) {
-        json.put("version", recorded.version());
-        json.put("mode", word(recorded.tick().mode()));
-        json.put("reason", recorded.proposal().reason());
-        json.put("wanted", recorded.proposal().to().text());
-        json.put("clamped", recorded.guards().clamped());
-        json.put("detail", recorded.guards().detail());
-        json.put("acknowledged", recorded.tick().acknowledged());
-        json.put("lastGood", recorded.tick().lastGood().text());
-        json.put("tripped", recorded.after().tripped());
-        ArrayNode passed = json.putArray("passed");
-        recorded.guards().passed().forEach(passed::add);
-        ObjectNode evidence = json.putObject("evidence");
-        recorded.proposal().evidence().forEach((name, value) -> number(evidence, name, value));
-        ArrayNode signals = json.putArray("signals");
-        recorded.tick().signals().forEach((name, value) -> signal(signals.addObject(), name, value));
+    private static DecisionExplanation.Inputs toInputs(RecordedDecision recorded) {
+        Map<String, @Nullable Object> evidence = new LinkedHashMap<>();
+        recorded.proposal().evidence().forEach((name, value) -> evidence.put(name, finiteOrNull(value)));
+        List<DecisionExplanation.Signal> signals = new ArrayList<>();
+        recorded.tick().signals().forEach((name, value) -> signals.add(toSignal(name, value)));
+        return new DecisionExplanation.Inputs(evidence, signals, null);
     }
 
-    private static void signal(ObjectNode json, String name, Evaluation evaluation) {
-        json.put("name", name);
-        number(json, "value", evaluation.value());
-        json.put("missing", evaluation.missing());
-        ArrayNode inputs = json.putArray("inputs");
-        for (Evaluation.Input each : evaluation.inputs()) {
-            ObjectNode input = inputs.addObject().put("question", each.question());
-            number(input, "value", each.reading().value());
-            number(input, "coverage", each.reading().coverage());
-            input.put("instances", each.reading().instances());
-            input.put("missing", each.reading().missing());
-        }
+    private static DecisionExplanation.Signal toSignal(String name, Evaluation evaluation) {
+        var inputs = evaluation.inputs().stream()
+                .map(each -> new DecisionExplanation.Reading(
+                        each.question(),
+                        finiteOrNull(each.reading().value()),
+                        finiteOrNull(each.reading().coverage()),
+                        each.reading().instances(),
+                        each.reading().missing()))
+                .toList();
+        return new DecisionExplanation.Signal(name, finiteOrNull(evaluation.value()), evaluation.missing(), inputs);
     }
 
-    private static void number(ObjectNode json, String name, double value) {
-        if (Double.isFinite(value)) json.put(name, value);
-        else json.putNull(name);
+    static OverrideInfo hold(ManualOverride hold) {
+        return new OverrideInfo(hold.by(), time(hold.sinceMillis()), hold.why(), timeOrNull(hold.untilMillis()));
     }
 
-    static ObjectNode hold(ManualOverride hold) {
-        ObjectNode json = Json.object()
-                .put("by", hold.by())
-                .put("since", time(hold.sinceMillis()))
-                .put("why", hold.why());
-        if (hold.untilMillis() > 0) json.put("until", time(hold.untilMillis()));
-        return json;
+    static List<OverrideEntry> holds(Map<String, ManualOverride> holds) {
+        return holds.entrySet().stream()
+                .map(each -> new OverrideEntry(hold(each.getValue()), each.getKey()))
+                .toList();
     }
 
-    static ObjectNode holds(String name, Map<String, ManualOverride> holds) {
-        ObjectNode json = Json.object();
-        ArrayNode array = json.putArray(name);
-        holds.forEach((at, hold) -> {
-            ObjectNode one = hold(hold);
-            one.put("at", at);
-            array.add(one);
-        });
-        return json;
-    }
-
-    static ObjectNode profile(BacktestService.Profiled result) {
+    static ProfileResponse profile(BacktestService.Profiled result) {
         GainProfile profile = result.gain();
-        if (profile == null)
-            return Json.object().set("knee", Json.tree(Json.write(Objects.requireNonNull(result.knee()))));
-        return Json.object()
-                .put("gain", profile.model().gain())
-                .put("error", profile.model().error())
-                .put("noise", profile.model().noise())
-                .put("delayTicks", profile.model().delayTicks())
-                .put("settings", profile.settings())
-                .put("r2", profile.r2())
-                .put("spearman", profile.spearman())
-                .put("by", profile.by())
-                .put("time", time(profile.atMillis()));
+        if (profile == null) {
+            var knee = Objects.requireNonNull(result.knee());
+            return ProfileResponse.ofKnee(knee.met(), knee.missed());
+        }
+        DecisionEntry.Measured model = profile.model();
+        return new ProfileResponse(
+                model.gain(),
+                model.error(),
+                model.noise(),
+                model.delayTicks(),
+                profile.settings(),
+                profile.r2(),
+                profile.spearman(),
+                profile.by(),
+                time(profile.atMillis()),
+                null);
     }
 
-    static ObjectNode tried(BacktestService.Tried tried) {
+    static BacktestResponse.Report tried(BacktestService.Tried tried) {
         Backtest.Report report = tried.report();
-        ObjectNode json = Json.object()
-                .put("policy", tried.policy())
-                .put("ticks", report.ticks())
-                .put("changes", report.changes());
-        tried.warnings().forEach(json.putArray("warnings")::add);
-        number(json, "low", report.low());
-        number(json, "high", report.high());
-        ObjectNode codes = json.putObject("refusedOrNothing");
-        report.codes().forEach(codes::put);
-        ArrayNode told = json.putArray("first");
-        for (Backtest.Change each : report.told())
-            told.addObject()
-                    .put("time", time(each.atMillis()))
-                    .put("from", each.from().text())
-                    .put("to", each.to().text())
-                    .put("reason", each.reason());
-        return json;
-    }
-
-    static String time(long millis) {
-        return Instant.ofEpochMilli(millis).toString();
+        var steps = report.told().stream()
+                .map(each -> new BacktestResponse.Step(
+                        time(each.atMillis()), each.from().text(), each.to().text(), each.reason()))
+                .toList();
+        return new BacktestResponse.Report(
+                tried.policy(),
+                report.ticks(),
+                report.changes(),
+                tried.warnings(),
+                finiteOrNull(report.low()),
+                finiteOrNull(report.high()),
+                report.codes(),
+                steps);
     }
 
     private static String word(Enum<?> value) {

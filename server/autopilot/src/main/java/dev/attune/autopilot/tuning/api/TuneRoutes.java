@@ -1,9 +1,17 @@
 package dev.attune.autopilot.tuning.api;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.tuning.BacktestResponse;
+import dev.attune.api.tuning.DecisionActionResponse;
+import dev.attune.api.tuning.DecisionExplanation;
+import dev.attune.api.tuning.DecisionList;
+import dev.attune.api.tuning.KeyTimeline;
+import dev.attune.api.tuning.OverrideInfo;
+import dev.attune.api.tuning.PolicyInfo;
+import dev.attune.api.tuning.PolicyList;
+import dev.attune.api.tuning.ProfileRequest;
+import dev.attune.api.tuning.ProfileResponse;
 import dev.attune.autopilot.tuning.service.BacktestService;
 import dev.attune.autopilot.tuning.service.DecisionService;
 import dev.attune.autopilot.tuning.service.OverrideService;
@@ -15,7 +23,6 @@ import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.policies.PolicyTexts;
 import dev.attune.config.format.Documents;
-import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -25,7 +32,11 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.tuning.policy.Action;
 import dev.attune.tuning.policy.PolicyReader;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Policies and their decisions over HTTP. */
 public final class TuneRoutes implements Routes {
@@ -63,12 +74,14 @@ public final class TuneRoutes implements Routes {
         table.add(
                 Route.get(ENVIRONMENT, Permission.READ, "listPolicies", this::list)
                         .needs(Verb.READ)
+                        .returns(200, PolicyList.class)
                         .summary(
                                 "The tuning policies of an environment: what each may do, its key and value, and its last decision."));
         table.add(Route.get(POLICY, Permission.READ, "getPolicy", request -> views.one(
                                 request.principal(), policy(request))
                         .thenApply(one -> Reply.json(200, TuneJson.policy(one.app(), one.policy(), clock.millis()))))
                 .needs(Verb.READ)
+                .returns(200, PolicyInfo.class)
                 .summary("One policy, as in the list."));
         table.add(Route.get(POLICY + "/decisions", Permission.READ, "listDecisions", this::decisions)
                 .needs(Verb.READ)
@@ -76,10 +89,12 @@ public final class TuneRoutes implements Routes {
                 .query("before", "only those with smaller numbers")
                 .query("all", "also those that wanted nothing")
                 .query("fold", "list repeated decisions once, with repeats and since")
+                .returns(200, DecisionList.class)
                 .summary("What a policy decided, newest first, each in a sentence."));
         table.add(
                 Route.get(DECISION, Permission.READ, "explainDecision", this::explain)
                         .needs(Verb.READ)
+                        .returns(200, DecisionExplanation.class)
                         .summary(
                                 "One decision with all that it rests on, what became of it, and whether it replays to the bit."));
         table.add(Route.get(APPLICATION + "/timeline", Permission.READ, "keyTimeline", this::timeline)
@@ -88,6 +103,7 @@ public final class TuneRoutes implements Routes {
                 .query("file", "the file that holds it; application.yaml when absent")
                 .query("cluster", "cluster of the file; default when absent")
                 .query("limit", "most entries; 100 when absent")
+                .returns(200, KeyTimeline.class)
                 .summary("What a key was over time, by whom and why: releases by people, and decisions of policies."));
         steps(table);
     }
@@ -98,85 +114,100 @@ public final class TuneRoutes implements Routes {
                 "approve",
                 Verb.APPROVE,
                 "Agrees to a change that a policy asks for; it is made at once.",
-                (json, request) -> decisions
-                        .approve(request.principal(), policy(request), number(request))
-                        .thenApply(done -> json.put("approvals", done.approvals())
-                                .put("needed", done.needed())
-                                .put("release", done.effect().release())
-                                .put("rollout", done.effect().rollout())));
-        step(
-                table,
-                "reject",
-                Verb.APPROVE,
-                "Declines it; the value is barred for a while.",
-                (json, request) -> decisions
-                        .reject(request.principal(), policy(request), number(request), message(request))
-                        .thenApply(done -> json));
-        step(
-                table,
-                "revert",
-                Verb.ROLLBACK,
-                "Takes a change of a policy back, and bars the value.",
-                (json, request) -> decisions
-                        .revert(request.principal(), policy(request), number(request), message(request))
-                        .thenApply(release -> json.put("release", release)));
+                this::approve);
+        step(table, "reject", Verb.APPROVE, "Declines it; the value is barred for a while.", this::reject);
+        step(table, "revert", Verb.ROLLBACK, "Takes a change of a policy back, and bars the value.", this::revert);
         table.add(Route.post(POLICY + "/pause", Permission.PUBLISH, "pausePolicy", this::pause)
                 .needs(Verb.RELEASE)
                 .query("seconds", "for how long; until it is resumed when absent")
                 .query("message", "why, in your words")
+                .returns(200, OverrideInfo.class)
                 .summary("Holds a policy."));
         table.add(Route.post(POLICY + "/resume", Permission.PUBLISH, "resumePolicy", request -> holds.resume(
                                 request.principal(), policy(request))
                         .thenApply(done -> Reply.empty(204)))
                 .needs(Verb.RELEASE)
+                .returns(204)
                 .summary("Lets a policy go on, and trusts it again when it was tripped."));
-        table.add(Route.post(POLICY + "/profile", Permission.PUBLISH, "profilePolicy", request -> lab.profile(
-                                request.principal(), policy(request), ProfileBody.tried(request, clock.millis()))
-                        .thenApply(profile -> Reply.json(200, TuneJson.profile(profile))))
-                .needs(Verb.RELEASE)
-                .body(64 << 10)
-                .summary("Learns how the metric answers to the key from the values that the key has had, or from"
-                        + " {\"tried\": [{\"value\": 64, \"from\": 300, \"to\": 140, \"instances\": [\"i1\"]}]}: some"
-                        + " instances had the value so many seconds ago."));
+        table.add(
+                Route.post(POLICY + "/profile", Permission.PUBLISH, "profilePolicy", request -> lab.profile(
+                                        request.principal(),
+                                        policy(request),
+                                        ProfileRequestReader.read(request, clock.millis()))
+                                .thenApply(profile -> Reply.json(200, TuneJson.profile(profile))))
+                        .needs(Verb.RELEASE)
+                        .body(64 << 10)
+                        .accepts(ProfileRequest.class)
+                        .returns(200, ProfileResponse.class)
+                        .summary(
+                                "Measures how the metric depends on the key, from the trials in the body or else from the key's past values."));
         table.add(
                 Route.post(APPLICATION + "/backtest", Permission.READ, "backtestPolicies", this::backtest)
                         .needs(Verb.READ)
                         .body(PolicyReader.LENGTH_MAX * 4)
                         .query("cluster", "cluster of the key's file; default when absent")
                         .query("seconds", "how far back; an hour when absent, a day at most")
+                        .accepts("text/plain")
+                        .returns(200, BacktestResponse.class)
                         .summary(
                                 "What the policies of the body, as text, would have done with what was measured; nothing is changed."));
     }
 
-    /** Does something with a decision, and adds to the answer what became of it. */
-    @FunctionalInterface
-    private interface Step {
-        CompletableFuture<ObjectNode> take(ObjectNode json, Request request);
-    }
-
-    private static void step(RouteTable table, String word, Verb verb, String summary, Step step) {
-        table.add(Route.post(DECISION + "/" + word, Permission.PUBLISH, word + "Decision", request -> step.take(
-                                Json.object()
-                                        .put("policy", policy(request).name())
-                                        .put("decision", number(request)),
-                                request)
-                        .thenApply(json -> Reply.json(200, json)))
+    private static void step(
+            RouteTable table,
+            String word,
+            Verb verb,
+            String summary,
+            Function<Request, CompletableFuture<DecisionActionResponse>> action) {
+        table.add(Route.post(
+                        DECISION + "/" + word, Permission.PUBLISH, word + "Decision", request -> action.apply(request)
+                                .thenApply(done -> Reply.json(200, done)))
                 .needs(verb)
                 .query("message", "why, in your words")
+                .returns(200, DecisionActionResponse.class)
                 .summary(summary));
+    }
+
+    private CompletableFuture<DecisionActionResponse> approve(Request request) {
+        PolicyId id = policy(request);
+        long number = number(request);
+        return decisions
+                .approve(request.principal(), id, number)
+                .thenApply(done -> new DecisionActionResponse(
+                        id.name(),
+                        number,
+                        done.approvals(),
+                        done.needed(),
+                        done.effect().release(),
+                        done.effect().rollout()));
+    }
+
+    private CompletableFuture<DecisionActionResponse> reject(Request request) {
+        PolicyId id = policy(request);
+        long number = number(request);
+        return decisions
+                .reject(request.principal(), id, number, message(request))
+                .thenApply(done -> new DecisionActionResponse(id.name(), number, null, null, null, null));
+    }
+
+    private CompletableFuture<DecisionActionResponse> revert(Request request) {
+        PolicyId id = policy(request);
+        long number = number(request);
+        return decisions
+                .revert(request.principal(), id, number, message(request))
+                .thenApply(release -> new DecisionActionResponse(id.name(), number, null, null, release, null));
     }
 
     private CompletableFuture<Reply> list(Request request) {
         return views.list(request.principal(), FileRequests.name("environment", request.path("env")))
                 .thenApply(apps -> {
-                    ObjectNode json = Json.object();
-                    ArrayNode policies = json.putArray("policies");
-                    ArrayNode problems = json.putArray("problems");
+                    List<PolicyInfo> policies = new ArrayList<>();
+                    List<String> problems = new ArrayList<>();
                     for (AppPolicies app : apps) {
                         for (LoadedPolicy each : app.tuning()) policies.add(TuneJson.policy(app, each, clock.millis()));
-                        app.problems().forEach(problems::add);
+                        problems.addAll(app.problems());
                     }
-                    return Reply.json(200, json);
+                    return Reply.json(200, new PolicyList(policies, problems));
                 });
     }
 
@@ -191,14 +222,13 @@ public final class TuneRoutes implements Routes {
                         fold ? PAGE_MAX : limit,
                         request.queryFlag("all"))
                 .thenApply(found -> {
-                    ObjectNode json = Json.object();
-                    ArrayNode array = json.putArray("decisions");
-                    if (fold)
-                        PolicyQueryService.fold(found).stream()
-                                .limit(limit)
-                                .forEach(each -> array.add(TuneJson.folded(id, each)));
-                    else found.forEach(each -> array.add(TuneJson.decision(id, each)));
-                    return Reply.json(200, json);
+                    Stream<DecisionList.Entry> entries = fold
+                            ? PolicyQueryService.fold(found).stream()
+                                    .limit(limit)
+                                    .map(each -> TuneJson.folded(id, each))
+                            : found.stream()
+                                    .map(each -> new DecisionList.Entry(TuneJson.decision(id, each), null, null));
+                    return Reply.json(200, new DecisionList(entries.toList()));
                 });
     }
 
@@ -228,12 +258,9 @@ public final class TuneRoutes implements Routes {
         long seconds = Math.min(DAY_SECONDS, request.queryLong("seconds", 3_600));
         String text = Documents.decode(request.body());
         return lab.backtest(request.principal(), file(request, "backtest" + PolicyTexts.SUFFIX), text, seconds * 1_000)
-                .thenApply(tried -> {
-                    ObjectNode json = Json.object();
-                    ArrayNode array = json.putArray("policies");
-                    for (BacktestService.Tried each : tried) array.add(TuneJson.tried(each));
-                    return Reply.json(200, json);
-                });
+                .thenApply(tried -> Reply.json(
+                        200,
+                        new BacktestResponse(tried.stream().map(TuneJson::tried).toList())));
     }
 
     private static PolicyId policy(Request request) {

@@ -1,7 +1,7 @@
 package dev.attune.autopilot.tuning.api;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Principal;
+import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.AppPolicies;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
@@ -22,9 +22,9 @@ public final class WaitingPolicies implements Proposals {
     }
 
     @Override
-    public CompletableFuture<List<ObjectNode>> waiting(Principal caller, String environment) {
+    public CompletableFuture<List<PolicyInfo>> waiting(Principal caller, String environment) {
         return views.list(caller, environment).thenApply(apps -> {
-            List<ObjectNode> waiting = new ArrayList<>();
+            List<PolicyInfo> waiting = new ArrayList<>();
             for (AppPolicies app : apps)
                 for (LoadedPolicy each : app.tuning())
                     if (asks(app, each)) waiting.add(TuneJson.policy(app, each, clock.millis()));

@@ -2,6 +2,7 @@ package dev.attune.autopilot.tuning.describe;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.tuning.PolicyDescription;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.http.Reply;
@@ -25,6 +26,7 @@ public final class PolicyDescriptionRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get(PATH, Permission.READ, "describePolicy", this::describe)
                 .needs(Verb.READ)
+                .returns(200, PolicyDescription.class)
                 .summary("Returns a policy with its preset expanded, and its metric and goal."));
     }
 

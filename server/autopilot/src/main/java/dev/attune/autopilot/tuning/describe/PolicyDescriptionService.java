@@ -1,6 +1,7 @@
 package dev.attune.autopilot.tuning.describe;
 
 import dev.attune.access.Principal;
+import dev.attune.api.tuning.PolicyDescription;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.centre.policies.PolicyCache;

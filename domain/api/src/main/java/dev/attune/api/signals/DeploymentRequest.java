@@ -1,0 +1,4 @@
+package dev.attune.api.signals;
+
+/** Reports a deployment of the application's code. */
+public record DeploymentRequest(String version) {}

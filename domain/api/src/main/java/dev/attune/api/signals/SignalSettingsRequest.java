@@ -1,0 +1,14 @@
+package dev.attune.api.signals;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces the metric settings of an application. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record SignalSettingsRequest(
+        @JsonPropertyDescription("Selectors of the series that always have a history.") @Nullable List<String> keep,
+        @JsonPropertyDescription("The metrics endpoints to scrape, by instance.") @Nullable Map<String, String> targets,
+        @JsonPropertyDescription("The instance label that names a metrics endpoint, such as :9464/metrics.") @Nullable String label) {}

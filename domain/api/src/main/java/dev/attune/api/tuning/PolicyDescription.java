@@ -1,0 +1,13 @@
+package dev.attune.api.tuning;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import org.jspecify.annotations.Nullable;
+
+/** A policy as the server runs it. */
+public record PolicyDescription(
+        String policy,
+        @JsonPropertyDescription("The policy with its preset expanded.") String yaml,
+        @JsonPropertyDescription("The metric of a goal, the trigger of a threshold, or the reward of hill climbing.")
+                String expression,
+        @JsonPropertyDescription("below, above or track; null without a goal.") @Nullable String direction,
+        @Nullable Double goal) {}

@@ -54,8 +54,11 @@ public enum KeyValueSource {
     private Document document(String text) {
         try {
             Document document = Document.read("source." + name().toLowerCase(Locale.ROOT), Bytes.utf8(text));
-            if (this != PROPERTIES && !document.tree().isContainerNode())
-                throw new IllegalArgumentException("a value without a key (expected: keys and values)");
+            if (this != PROPERTIES
+                    && !(this == YAML
+                            ? document.tree().isObject()
+                            : document.tree().isContainerNode()))
+                throw new IllegalArgumentException("a list or value without a key (expected: keys and values)");
             return document;
         } catch (InvalidDocumentException e) {
             throw new IllegalArgumentException(e.getMessage(), e);

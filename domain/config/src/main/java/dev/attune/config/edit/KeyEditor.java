@@ -1,8 +1,138 @@
 package dev.attune.config.edit;
 
-/** Rewrites one key of a valid text; what it gets wrong, {@link KeyEdits} refuses. */
-interface KeyEditor {
-    String set(String text, String key, String value);
+import dev.attune.config.format.Format;
+import dev.attune.model.config.KeyPath;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-    String remove(String text, String key);
+/**
+ * Scans one valid document and rewrites parts of it. Each rewrite returns a new text, which {@link DocumentEditor}
+ * parses and verifies. Not thread-safe.
+ */
+abstract class KeyEditor {
+    private static final int ALIAS_STEPS_MAX = 64;
+
+    final String text;
+    final SourceNode root = new SourceNode(null, "", 0);
+    /** All nodes but the root, in the order of the text. */
+    final List<SourceNode> nodes = new ArrayList<>();
+
+    private final Map<String, SourceNode> byKey = new HashMap<>();
+
+    KeyEditor(String text) {
+        this.text = text;
+        root.kind = SourceNode.Kind.MAP;
+    }
+
+    static KeyEditor create(Format format, String text) {
+        return switch (format) {
+            case PROPERTIES -> new PropertiesEditor(text);
+            case YAML -> new YamlEditor(text);
+            case JSON -> new JsonEditor(text);
+            case TOML -> new TomlEditor(text);
+            case XML -> new XmlEditor(text);
+            case TEXT, BINARY -> throw new IllegalStateException("format: " + format + " has no keys");
+        };
+    }
+
+    /** Returns the type that the format gives this spelling without quotes. */
+    abstract ValueType classify(String literal);
+
+    /** Replaces a scalar or an empty map or list. A value that is not a string is written as it is. */
+    abstract String replace(SourceNode node, String value, ValueType type);
+
+    /** Adds a key that has no node. */
+    abstract String insert(String key, String value, ValueType type);
+
+    /** Removes a node, and the maps above it that have nothing else. */
+    abstract String remove(SourceNode node);
+
+    /** Returns whether removing this node renumbers the siblings after it. */
+    boolean shiftsSiblings(SourceNode node) {
+        return node.isElement();
+    }
+
+    /** Creates a node with a name relative to its parent. */
+    final SourceNode add(SourceNode parent, String name, int entryStart) {
+        SourceNode node = new SourceNode(parent, Splice.join(parent.key, name), entryStart);
+        parent.children.add(node);
+        nodes.add(node);
+        return node;
+    }
+
+    /** Returns the node that is written for a key. The last one counts, but a scalar comes before a map of that name. */
+    final @Nullable SourceNode find(String key) {
+        if (byKey.isEmpty())
+            for (SourceNode node : nodes)
+                byKey.merge(node.key, node, (first, later) -> later.kind == SourceNode.Kind.SCALAR ? later : first);
+        return byKey.get(key);
+    }
+
+    /** Returns the deepest node above a key. */
+    final SourceNode findHolder(String key) {
+        for (int end = key.length() - 1; end > 0; end--) {
+            SourceNode found = Splice.isSeparator(key.charAt(end)) ? find(key.substring(0, end)) : null;
+            if (found != null && (key.charAt(end) != '@' || hasAttributes())) return found;
+        }
+        return root;
+    }
+
+    /** Returns whether {@code @} in a key starts the name of an attribute. */
+    boolean hasAttributes() {
+        return false;
+    }
+
+    /** Returns the node that spells the value of a key, following aliases and merges. */
+    final @Nullable SourceNode findOrigin(String key) {
+        Deque<String> candidates = new ArrayDeque<>(List.of(key));
+        for (int step = 0; step < ALIAS_STEPS_MAX && !candidates.isEmpty(); step++) {
+            String next = candidates.pop();
+            SourceNode node = find(next);
+            if (node != null) return node.alias ? node.inherited.get(0) : node;
+            SourceNode holder = findHolder(next);
+            for (int i = Math.min(holder.inherited.size(), ALIAS_STEPS_MAX) - 1; i >= 0; i--)
+                candidates.push(Splice.join(holder.inherited.get(i).key, Splice.relativize(next, holder.key)));
+        }
+        return null;
+    }
+
+    /** Returns the segments of a new key below its holder. Refuses a key below a value, and a gap in a list. */
+    static List<String> listMissingNames(SourceNode holder, String key) {
+        List<String> names = KeyPath.names(Splice.relativize(key, holder.key));
+        String name = holder.key.isEmpty() ? "the root" : holder.key;
+        if (holder.kind == SourceNode.Kind.SCALAR && holder.type != ValueType.NULL)
+            throw new NotEditableException(
+                    key, "cannot be added, because " + name + " is a single value (expected: a map or a list)");
+        if (holder.kind == SourceNode.Kind.LIST && !names.get(0).equals(holder.nextIndex()))
+            throw new NotEditableException(
+                    key,
+                    "cannot be added, because " + name + " is a list of " + holder.children.size() + " (expected: "
+                            + holder.key + "[+] to append)");
+        if (holder.kind == SourceNode.Kind.MAP && holder.end > 0 && names.get(0).equals("[0]"))
+            throw new NotEditableException(key, "cannot be added, because " + name + " is a map (expected: a list)");
+        for (String each : names.subList(holder.kind == SourceNode.Kind.SCALAR ? 0 : 1, names.size()))
+            if (Splice.isIndex(each) && !each.equals("[0]"))
+                throw new NotEditableException(key, "would leave a gap in a new list (expected: the index 0)");
+        return names;
+    }
+
+    /** Returns the outermost node that holds nothing but this one. A list and its elements stay. */
+    static SourceNode findOutermost(SourceNode node, Predicate<SourceNode> removable) {
+        SourceNode top = node;
+        while (true) {
+            SourceNode above = top.requireParent();
+            if (above.parent == null
+                    || above.kind != SourceNode.Kind.MAP
+                    || above.children.size() > 1
+                    || above.isElement()
+                    || !removable.test(above)) return top;
+            top = above;
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package dev.attune.config.edit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
@@ -11,68 +12,171 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.KeyPath;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets or removes one key of a file and leaves every other byte alone: order, comments, spelling, encoding and line
- * ends stay.
- *
- * <p>Idea: an editor for each format finds the place in the document that gives the key its value and rewrites it;
- * then the new text is read again and its keys are compared with what was asked for. An edit that would change anything
- * else is refused, never made.
+ * Sets and removes keys of a file and leaves every other byte alone: order, comments, spelling, encoding and line ends.
+ * This class selects the document, and {@link DocumentEditor} makes and verifies the edit.
  */
 public final class KeyEdits {
+    /** Each edit parses the file again. A request may have so many edits times bytes of content. */
+    private static final long WORK_BYTES_MAX = 16 << 20;
+
     private KeyEdits() {}
 
-    /**
-     * The text with {@code key} set to {@code value}; a new key is added behind its siblings, in the last document that
-     * is for all profiles.
-     *
-     * @throws AttuneException {@code FAILED_PRECONDITION} when this key cannot be changed alone (an alias, a list
-     *     element that is not there); {@code INVALID_ARGUMENT} when the text is not valid or has no keys
-     */
+    /** Sets a key of a file whose suffix selects its format. Fails as {@link #apply} does. */
     public static Bytes set(String file, Bytes text, String key, String value) {
-        return set(Document.stored(file, text), key, value);
+        return apply(Document.stored(file, text), KeyEdit.set(key, value)).bytes();
     }
 
-    /** Sets a key of a parsed file. */
-    public static Bytes set(Document document, String key, String value) {
-        read(document);
-        return set(document, holder(document.documents(), key), key, value).bytes();
+    /** Removes a single value, never a map, from a file whose suffix selects its format. Fails as {@link #apply} does. */
+    public static Bytes remove(String file, Bytes text, String key) {
+        Document document = Document.stored(file, text);
+        if (get(document, key, null).isEmpty()) throw noSuchKey(document, key);
+        return apply(document, KeyEdit.remove(key)).bytes();
     }
 
     /**
-     * The text without {@code key}.
+     * Returns the file after an edit. A new key is added after its siblings, and a missing document is created.
      *
-     * @throws AttuneException {@code NOT_FOUND} when there is no such key, and as {@link #set} does
+     * @throws AttuneException {@code NOT_FOUND} if there is no key to remove; {@code FAILED_PRECONDITION} with the reason if
+     *     the key cannot be edited alone; {@code INVALID_ARGUMENT} if the file has no keys or the value lacks the type
      */
-    public static Bytes remove(String file, Bytes text, String key) {
-        return remove(Document.stored(file, text), key);
+    public static Document apply(Document file, KeyEdit edit) {
+        return apply(file, edit, KeyEdits::allowNoOtherKey);
     }
 
-    /** Removes a key of a parsed file. */
-    public static Bytes remove(Document given, String key) {
-        Document document = read(given);
-        String file = given.file();
-        boolean found = false;
-        while (true) {
-            List<Part> parts = document.documents();
-            int index = holder(parts, key);
-            String name = name(document, parts.get(index), key);
-            boolean counts = parts.get(index).isForAll() || parts.stream().noneMatch(Part::isForAll);
-            if (name == null || !counts) break;
-            Map<String, String> wanted = new LinkedHashMap<>(parts.get(index).keys());
-            wanted.remove(name);
-            document = edited(document, index, wanted, name, (editor, old) -> editor.remove(old, name));
-            found = true;
+    /** Applies an edit that may also give other keys the values that {@code mayFollow} accepts, as an anchor does. */
+    public static Document apply(Document file, KeyEdit edit, BiPredicate<String, String> mayFollow) {
+        requireKeys(file);
+        String value = edit.value();
+        if (value == null) return removeFromScope(file, edit);
+        int index = selectDocument(file, edit.key(), edit.profile());
+        if (index < 0) return addDocument(file, edit);
+        DocumentEditor editor = new DocumentEditor(file, index, mayFollow);
+        String key = findName(file, index, edit.key());
+        for (int at = key.indexOf("[+]");
+                at >= 0 && !file.documents().get(index).keys().containsKey(key);
+                at = key.indexOf("[+]"))
+            key = Splice.replace(key, at + 1, at + 2, Integer.toString(editor.countElements(key.substring(0, at))));
+        if (edit.type() == ValueType.LIST || (edit.type() == null && value.startsWith("[") && editor.isList(key)))
+            return setList(file, index, key, value);
+        return editor.set(key, value, edit.type());
+    }
+
+    /** Fails with {@code TOO_LARGE} if so many edits of a content of this size would take too long. */
+    public static void requireAffordable(int edits, long contentBytes) {
+        if (edits * contentBytes > WORK_BYTES_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "edits: " + edits + " in a file of " + contentBytes + " bytes (expected: <= "
+                            + WORK_BYTES_MAX / contentBytes + " at a time)");
+    }
+
+    private static Document setList(Document file, int index, String key, String array) {
+        List<KeyOutline.Entry> elements = parseList(array);
+        DocumentEditor editor = new DocumentEditor(file, index, KeyEdits::allowNoOtherKey);
+        if (file.format() == Format.XML)
+            throw new NotEditableException(key, "cannot be set to a list in XML (expected: one element at a time)");
+        int count = editor.countElements(key);
+        requireAffordable(Math.max(count, elements.size()), (long) file.bytes().size() + array.length());
+        Document result = editor.hasTypes() && !editor.isList(key) ? editor.set(key, "[]", ValueType.LIST) : file;
+        for (KeyOutline.Entry each : elements)
+            result = new DocumentEditor(result, index, KeyEdits::allowNoOtherKey)
+                    .set(key + each.key(), each.value(), each.type());
+        for (int i = count - 1; i >= elements.size(); i--)
+            result = new DocumentEditor(result, index, KeyEdits::allowNoOtherKey).remove(key + "[" + i + "]");
+        return result;
+    }
+
+    private static List<KeyOutline.Entry> parseList(String array) {
+        try {
+            Document list = Document.stored("value.json", Bytes.utf8(array));
+            boolean scalars = list.tree().isArray();
+            for (JsonNode each : list.tree()) scalars &= each.isValueNode();
+            if (scalars) return KeyOutline.of(list);
+        } catch (InvalidDocumentException e) {
+            // The message of the parser may quote a secret.
         }
-        if (!found) throw new AttuneException(ErrorCode.NOT_FOUND, file + " has no such key.");
-        return document.bytes();
+        throw new AttuneException(
+                ErrorCode.INVALID_ARGUMENT, "value: not a list (expected: a JSON array of scalars, as in [\"a\", 2])");
+    }
+
+    private static Document removeFromScope(Document file, KeyEdit edit) {
+        Document result = file;
+        boolean found = false;
+        for (int i = file.documents().size() - 1; i >= 0; i--) {
+            if (!isInScope(file, i, edit.profile())) continue;
+            String key = findName(result, i, edit.key());
+            DocumentEditor editor = new DocumentEditor(result, i, KeyEdits::allowNoOtherKey);
+            if (!editor.contains(key)) continue;
+            Map<String, String> keys = result.documents().get(i).keys();
+            if (!keys.containsKey(key)
+                    && keys.keySet().stream().anyMatch(each -> Part.isCondition(each) && Splice.isWithin(each, key)))
+                throw new NotEditableException(
+                        key, "contains the condition of its document (expected: a key below it)");
+            result = editor.remove(key);
+            found = true;
+            // The list of a later document replaces that of an earlier one, whose elements are not meant.
+            if (key.endsWith("]")) break;
+        }
+        if (!found) throw noSuchKey(file, edit.key());
+        return result;
+    }
+
+    /** Returns the failure for a missing key, which names the profiles that have it. */
+    public static AttuneException noSuchKey(Document file, String key) {
+        List<String> scopes = file.documents().stream()
+                .filter(part -> part.keys().containsKey(key) && !part.scope().isEmpty())
+                .map(Part::scope)
+                .toList();
+        return new AttuneException(
+                ErrorCode.NOT_FOUND,
+                file.file() + " has no such key"
+                        + (scopes.isEmpty() ? "." : " outside these profiles: " + String.join("; ", scopes)));
+    }
+
+    /** Adds a document for all profiles before the others, or one for a profile after them. */
+    private static Document addDocument(Document file, KeyEdit edit) {
+        boolean yaml = file.format() == Format.YAML;
+        if (!yaml && file.format() != Format.PROPERTIES)
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "profile: " + file.format() + " has no profiles (expected: a YAML or properties file)");
+        String scope = Objects.requireNonNullElse(edit.profile(), "");
+        Document added = file.withContent(Bytes.EMPTY);
+        for (Map.Entry<String, String> each : Part.createCondition(scope).entrySet())
+            added = apply(added, KeyEdit.set(each.getKey(), each.getValue()));
+        added = apply(added, new KeyEdit(edit.key(), edit.value(), edit.type(), null));
+        TextFile decoded = Documents.read(file.bytes());
+        String text = file.text();
+        Part first = file.documents().get(0);
+        int at = text.length();
+        String inserted = text.isEmpty() || text.endsWith(decoded.lineEnd()) ? "" : "\n";
+        if (!scope.isEmpty()) {
+            boolean blank = yaml && KeyEditor.create(Format.YAML, text).root.end == 0;
+            inserted += (blank ? "{}\n" : "") + (yaml ? "---\n" : "\n#---\n") + added.text();
+        } else {
+            // In properties, a separator before a comment is a comment too.
+            at = yaml ? 0 : KeyEditor.create(Format.PROPERTIES, text).nodes.get(0).entryStart;
+            inserted = added.text() + (!yaml ? "#---\n" : first.start() == 0 ? "---\n" : "");
+        }
+        Document result =
+                file.withContent(decoded.encoded(Splice.insert(text, at, inserted.replace("\n", decoded.lineEnd()))));
+        List<Map<String, String>> expected =
+                new ArrayList<>(file.documents().stream().map(Part::keys).toList());
+        expected.add(
+                scope.isEmpty() ? 0 : expected.size(), added.documents().get(0).keys());
+        if (expected.equals(result.documents().stream().map(Part::keys).toList())) return result;
+        throw new NotEditableException(
+                edit.key(),
+                "needs a new document, which cannot be added here (expected: a key for all profiles first, or edit the text of the file)");
     }
 
     /**
@@ -81,169 +185,82 @@ public final class KeyEdits {
      *
      * @throws AttuneException {@code FAILED_PRECONDITION} when a value cannot be replaced
      */
-    public static Bytes mapped(Document given, BinaryOperator<String> change) {
-        Document document = given;
-        List<Part> original = document.documents();
-        for (int i = 0; i < original.size(); i++)
-            for (Map.Entry<String, String> each : original.get(i).keys().entrySet()) {
+    public static Bytes mapped(Document file, BinaryOperator<String> change) {
+        Document result = file;
+        for (int i = 0; i < file.documents().size(); i++) {
+            Map<String, String> original = file.documents().get(i).keys();
+            for (Map.Entry<String, String> each : original.entrySet()) {
                 String old = each.getValue();
-                if (!old.equals(document.documents().get(i).keys().get(each.getKey()))) continue;
+                if (!old.equals(result.documents().get(i).keys().get(each.getKey()))) continue;
                 String value = change.apply(each.getKey(), old);
-                if (!value.equals(old)) document = replace(document, i, each.getKey(), old, value);
-            }
-        return document.bytes();
-    }
-
-    private static Document replace(Document document, int index, String key, String old, String value) {
-        try {
-            return set(document, index, key, value);
-        } catch (NotEditableException e) {
-            return replaceLiteral(document, old, value).orElseThrow(() -> e);
-        }
-    }
-
-    /** Replaces every literal that spells {@code old}, which also reaches values that the editors cannot address. */
-    private static Optional<Document> replaceLiteral(Document document, String old, String value) {
-        List<Map<String, String>> expected = new ArrayList<>();
-        for (Part part : document.documents()) {
-            Map<String, String> keys = new LinkedHashMap<>(part.keys());
-            keys.replaceAll((key, each) -> each.equals(old) ? value : each);
-            expected.add(keys);
-        }
-        TextFile read = Documents.read(document.bytes());
-        String singleQuoted = "'" + old.replace("'", "''") + "'";
-        for (String literal : List.of(Splice.quoted(old), "'''" + old + "'''", singleQuoted, old)) {
-            if (!read.text().contains(literal)) continue;
-            try {
-                Bytes bytes = read.encoded(read.text().replace(literal, Splice.quoted(value)));
-                Document changed = document.withContent(bytes);
-                if (keys(changed.documents()).equals(expected)) return Optional.of(changed);
-            } catch (InvalidDocumentException e) {
-                // The match was not a whole literal. Another spelling may be.
+                if (!value.equals(old))
+                    result = new DocumentEditor(
+                                    result, i, (other, now) -> now.equals(value) && old.equals(original.get(other)))
+                            .substitute(each.getKey(), value);
             }
         }
-        return Optional.empty();
+        return result.bytes();
     }
 
-    /** Returns the value that {@link #set} would replace; empty for a new key. */
-    public static Optional<String> get(Document document, String key) {
-        List<Part> parts = read(document).documents();
-        Part part = parts.get(holder(parts, key));
-        return Optional.ofNullable(name(document, part, key)).map(part.keys()::get);
+    /** Returns the value that an edit with this profile would replace; empty for a new key. */
+    public static Optional<String> get(Document file, String key, @Nullable String profile) {
+        requireKeys(file);
+        int index = selectDocument(file, key, profile);
+        return index < 0
+                ? Optional.empty()
+                : Optional.ofNullable(file.documents().get(index).keys().get(findName(file, index, key)));
     }
 
-    private static Document read(Document document) {
-        String file = document.file();
-        if (document.keys() == null)
+    private static boolean allowNoOtherKey(String key, String value) {
+        return false;
+    }
+
+    private static void requireKeys(Document file) {
+        if (file.keys() == null)
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
-                    file + ": plain text has no keys (expected: a file of keys and values)");
-        return document;
+                    file.file() + (file.format() == Format.BINARY ? ": a binary file" : ": plain text")
+                            + " has no keys (expected: a file of keys and values)");
     }
 
-    /** The document that gives the key its value, or that is to have it. */
-    private static int holder(List<Part> parts, String key) {
-        int best = parts.size() - 1;
-        int rank = 0;
-        for (int i = 0; i < parts.size(); i++) {
-            Part part = parts.get(i);
-            boolean has = part.keys().keySet().stream().anyMatch(each -> isSame(each, key));
-            int now = part.isForAll() ? has ? 4 : part.profiles().isBlank() ? 3 : 2 : has ? 1 : 0;
-            if (now < rank) continue;
-            best = i;
-            rank = now;
+    /** Returns whether a file is a single document with a condition. Readers without profiles get it nevertheless. */
+    static boolean isOnlyConditional(Document file) {
+        return file.documents().size() == 1 && !file.documents().get(0).isForAll();
+    }
+
+    private static boolean isInScope(Document file, int index, @Nullable String profile) {
+        Part part = file.documents().get(index);
+        return profile == null
+                ? part.isForAll() || isOnlyConditional(file)
+                : part.scope().equals(profile);
+    }
+
+    /** Returns the last document in scope that has the key or its list, else the last that may get it, else -1. */
+    private static int selectDocument(Document file, String key, @Nullable String profile) {
+        String list = key.contains("[") ? key.substring(0, key.indexOf('[')) + "[0]" : null;
+        int selected = -1;
+        for (int i = file.documents().size() - 1; i >= 0; i--) {
+            if (!isInScope(file, i, profile)) continue;
+            Part part = file.documents().get(i);
+            if (part.keys().containsKey(findName(file, i, key))
+                    || (list != null && part.keys().keySet().stream().anyMatch(each -> each.startsWith(list))))
+                return i;
+            if (selected < 0
+                    && (profile != null
+                            || part.scope().isEmpty()
+                            || file.documents().size() == 1)) selected = i;
         }
-        return best;
+        return selected;
     }
 
-    private static boolean isSame(String name, String key) {
-        return name.equals(key) || name.indexOf('[') >= 0 && KeyPath.plain(name).equals(KeyPath.plain(key));
-    }
-
-    /** What the document calls the key; null when it has none. Numbers and names in brackets also have a dotted form. */
-    private static @Nullable String name(Document document, Part part, String key) {
-        if (part.keys().containsKey(key)) return key;
-        if (document.format() == Format.PROPERTIES) return null;
-        return part.keys().keySet().stream()
-                .filter(each -> isSame(each, key))
+    /** Returns the document's spelling of a key. Numbers and names in brackets also have a dotted form. */
+    private static String findName(Document file, int index, String key) {
+        Map<String, String> keys = file.documents().get(index).keys();
+        if (keys.containsKey(key) || file.format() == Format.PROPERTIES) return key;
+        String plain = KeyPath.plain(key);
+        return keys.keySet().stream()
+                .filter(each -> each.indexOf('[') >= 0 && KeyPath.plain(each).equals(plain))
                 .findFirst()
-                .orElse(null);
-    }
-
-    private static Document set(Document document, int index, String key, String value) {
-        Part part = document.documents().get(index);
-        String known = name(document, part, key);
-        String name = known == null ? key : known;
-        if (value.equals(part.keys().get(name))) return document;
-        Map<String, String> wanted = new LinkedHashMap<>(part.keys());
-        wanted.put(name, value);
-        return edited(document, index, wanted, name, (editor, old) -> editor.set(old, name, value));
-    }
-
-    private interface Rewrite {
-        String apply(KeyEditor editor, String text);
-    }
-
-    private static Document edited(
-            Document document, int index, Map<String, String> wanted, String key, Rewrite rewrite) {
-        TextFile read = Documents.read(document.bytes());
-        String text = read.text();
-        Part part = document.documents().get(index);
-        String old = text.substring(part.start(), part.end());
-        // Editors know line feeds only; where all lines end otherwise, that is put back.
-        String lineEnd = read.lineEnd();
-        String other = text.replace(lineEnd, "");
-        boolean alike = other.indexOf('\n') < 0 && other.indexOf('\r') < 0;
-        String changed = rewrite.apply(editor(document), alike ? old.replace(lineEnd, "\n") : old);
-        if (alike) changed = changed.replace("\n", lineEnd);
-        Bytes bytes = read.encoded(text.substring(0, part.start()) + changed + text.substring(part.end()));
-        List<Map<String, String>> expected = keys(document.documents());
-        expected.set(index, wanted);
-        expected.removeIf(Map::isEmpty);
-        try {
-            Document made = document.withContent(bytes);
-            List<Map<String, String>> now = keys(made.documents());
-            now.removeIf(Map::isEmpty);
-            if (now.equals(expected)) return made;
-        } catch (AttuneException e) {
-            throw refused(key, e);
-        }
-        throw refused(key, null);
-    }
-
-    private static List<Map<String, String>> keys(List<Part> parts) {
-        List<Map<String, String>> keys = new ArrayList<>();
-        for (Part each : parts) keys.add(each.keys());
-        return keys;
-    }
-
-    private static KeyEditor editor(Document document) {
-        return switch (document.format()) {
-            case PROPERTIES -> new PropertiesEditor();
-            case YAML -> new YamlEditor();
-            case JSON -> new JsonEditor();
-            case TOML -> new TomlEditor();
-            case XML -> new XmlEditor();
-            case TEXT, BINARY -> throw new IllegalStateException("text has no keys");
-        };
-    }
-
-    static NotEditableException refused(String key, @Nullable Throwable cause) {
-        return new NotEditableException(key, cause);
-    }
-
-    /** A key cannot be changed without changing other keys. */
-    static final class NotEditableException extends AttuneException {
-        private NotEditableException(String key, @Nullable Throwable cause) {
-            super(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "key: " + shortened(key)
-                            + " cannot be changed without changing others (expected: edit the text of the file)",
-                    cause);
-        }
-    }
-
-    private static String shortened(String key) {
-        return key.length() <= 80 ? key : key.substring(0, 80) + "…";
+                .orElse(key);
     }
 }

@@ -2,48 +2,46 @@ package dev.attune.config.edit;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Properties;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Properties: the last line of a key counts, so that is the one changed; removal takes all of them. */
-final class PropertiesEditor implements KeyEditor {
-    /** A logical line with its continuations: {@code [start, end)}, the value being {@code [value, valueEnd)}. */
-    private record Line(String key, int start, int value, int valueEnd, int end) {}
+final class PropertiesEditor extends KeyEditor {
+    /** The entries that have a key and no separator. */
+    private final Set<SourceNode> bare = new HashSet<>();
 
-    @Override
-    public String set(String text, String key, String value) {
-        List<Line> lines = of(text, key);
-        if (lines.isEmpty()) return Splice.closed(text) + escaped(key, true) + "=" + escaped(value, false) + "\n";
-        Line last = lines.get(lines.size() - 1);
-        boolean bare = last.value == last.valueEnd && !separated(text, last);
-        return Splice.replace(text, last.value, last.valueEnd, (bare ? "=" : "") + escaped(value, false));
-    }
-
-    private static boolean separated(String text, Line line) {
-        String head = text.substring(line.start, line.value);
-        return head.endsWith("=") || head.endsWith(":") || head.endsWith(" ") || head.endsWith("\t");
-    }
-
-    @Override
-    public String remove(String text, String key) {
-        List<Line> lines = of(text, key);
-        String left = text;
-        for (int i = lines.size() - 1; i >= 0; i--)
-            left = Splice.replace(left, lines.get(i).start, lines.get(i).end, "");
-        return left;
-    }
-
-    private static List<Line> of(String text, String key) {
-        List<Line> lines = new ArrayList<>();
+    PropertiesEditor(String text) {
+        super(text);
         for (int at = 0; at < text.length(); ) {
             int end = logicalEnd(text, at);
-            String natural = text.substring(at, end);
-            String name = key(natural);
-            if (name != null && name.equals(key)) lines.add(line(text, name, at, end));
+            String key = key(text.substring(at, end));
+            if (key != null) scanValue(add(root, key, at), end);
             at = end;
         }
-        return lines;
+    }
+
+    @Override
+    ValueType classify(String literal) {
+        return ValueType.STRING;
+    }
+
+    @Override
+    String replace(SourceNode node, String value, ValueType type) {
+        boolean signed = text.substring(node.entryStart, node.start).matches("(?s).*[^\\\\][=:]\\s*");
+        String escape = !signed && (value.startsWith("=") || value.startsWith(":")) ? "\\" : "";
+        return Splice.replace(text, node.start, node.end, (bare.contains(node) ? "=" : escape) + escaped(value, false));
+    }
+
+    @Override
+    String insert(String key, String value, ValueType type) {
+        return Splice.closed(text) + escaped(key, true) + "=" + escaped(value, false) + "\n";
+    }
+
+    @Override
+    String remove(SourceNode node) {
+        return Splice.removeLines(text, node.entryStart, node.end);
     }
 
     private static int logicalEnd(String text, int from) {
@@ -62,7 +60,7 @@ final class PropertiesEditor implements KeyEditor {
         }
     }
 
-    private static @org.jspecify.annotations.Nullable String key(String line) {
+    private static @Nullable String key(String line) {
         Properties one = new Properties();
         try {
             one.load(new StringReader(line));
@@ -72,8 +70,8 @@ final class PropertiesEditor implements KeyEditor {
         return one.stringPropertyNames().stream().findFirst().orElse(null);
     }
 
-    private static Line line(String text, String key, int start, int end) {
-        int at = start;
+    private void scanValue(SourceNode node, int end) {
+        int at = node.entryStart;
         while (at < end && Character.isWhitespace(text.charAt(at))) at++;
         while (at < end && "=: \t\f\r\n".indexOf(text.charAt(at)) < 0) at += text.charAt(at) == '\\' ? 2 : 1;
         int valueEnd = end;
@@ -88,7 +86,9 @@ final class PropertiesEditor implements KeyEditor {
                 value++;
             } else break;
         }
-        return new Line(key, start, value, valueEnd, end);
+        if (value <= at) bare.add(node);
+        node.start = value;
+        node.end = valueEnd;
     }
 
     private static String escaped(String text, boolean isKey) {

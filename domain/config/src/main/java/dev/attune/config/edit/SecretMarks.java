@@ -100,14 +100,27 @@ public final class SecretMarks {
 
     /** Sets a key as {@link KeyEdits#set} does, and marks the new value when the old value is a secret. */
     public static Bytes setKeepingSecret(String file, Bytes content, String key, String value) {
-        return setKeepingSecret(Document.stored(file, content), key, value);
+        return applyKeepingSecret(Document.stored(file, content), KeyEdit.set(key, value))
+                .bytes();
     }
 
-    /** Sets a key of a parsed file, and marks the new value when the old value is a secret. */
-    public static Bytes setKeepingSecret(Document document, String key, String value) {
-        boolean mark = !isSecret(value)
-                && KeyEdits.get(document, key).filter(SecretMarks::isSecret).isPresent();
-        return KeyEdits.set(document, key, mark ? MARK + value : value);
+    /** Applies an edit, and marks the new value when the value that it replaces or overrides is a secret. */
+    public static Document applyKeepingSecret(Document file, KeyEdit edit) {
+        String value = edit.value();
+        if (value == null || isSecret(value)) return KeyEdits.apply(file, edit);
+        boolean secretElements = value.startsWith("[")
+                && file.documents().stream()
+                        .flatMap(part -> part.keys().entrySet().stream())
+                        .anyMatch(each -> each.getKey().startsWith(edit.key() + "[") && isSecret(each.getValue()));
+        if (secretElements)
+            throw new NotEditableException(
+                    edit.key(),
+                    "is a list with secrets, and the new list marks none (expected: " + MARK + " before each secret)");
+        boolean mark = KeyEdits.get(file, edit.key(), edit.profile())
+                .or(() -> KeyEdits.get(file, edit.key(), null))
+                .filter(SecretMarks::isSecret)
+                .isPresent();
+        return KeyEdits.apply(file, mark ? new KeyEdit(edit.key(), MARK + value, null, edit.profile()) : edit);
     }
 
     /**
@@ -139,7 +152,8 @@ public final class SecretMarks {
                 (key, value) -> secretKeys.contains(key) && !isSecret(value) ? MARK + value : value);
     }
 
-    private static boolean isSecret(String value) {
+    /** Returns whether a value has a mark or an encrypted part. */
+    public static boolean isSecret(String value) {
         return hasMark(value) || value.contains(SecretSyntax.ENCRYPTED_START);
     }
 
@@ -174,7 +188,7 @@ public final class SecretMarks {
             result = Documents.decode(KeyEdits.mapped(
                     Document.stored(file, format, decoded.encoded(text)),
                     (key, value) -> encryptValue(value, renamed, encrypt)));
-        } catch (KeyEdits.NotEditableException e) {
+        } catch (NotEditableException e) {
             // The message of this failure names the key, which may itself hold a mark.
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,

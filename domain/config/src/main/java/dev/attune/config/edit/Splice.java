@@ -1,9 +1,8 @@
 package dev.attune.config.edit;
 
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
-/** Pieces of texts. */
+/** Operations on texts and flattened keys that the editors share. */
 final class Splice {
     private Splice() {}
 
@@ -31,17 +30,74 @@ final class Splice {
     /** The blanks that the line of {@code at} begins with. */
     static String indent(String text, int at) {
         int start = lineStart(text, at);
-        int end = start;
-        while (end < text.length() && (text.charAt(end) == ' ' || text.charAt(end) == '\t')) end++;
-        return text.substring(start, end);
+        return text.substring(start, skipBlanks(text, start));
     }
 
-    /** What of a key is left below {@code name}, empty when it is the name itself; null when it lies elsewhere. */
-    static @Nullable String below(String key, String name) {
-        if (name.isEmpty() || !key.startsWith(name)) return null;
-        if (key.length() == name.length()) return "";
-        char next = key.charAt(name.length());
-        return next == '[' ? key.substring(name.length()) : next == '.' ? key.substring(name.length() + 1) : null;
+    static String insert(String text, int at, String inserted) {
+        return replace(text, at, at, inserted);
+    }
+
+    /** Inserts whole lines after the line of {@code at}. */
+    static String insertLines(String text, int at, String lines) {
+        int end = lineEnd(text, at);
+        return closed(text.substring(0, end)) + lines + text.substring(end);
+    }
+
+    /** Removes the lines from that of {@code from} to that of {@code to}. */
+    static String removeLines(String text, int from, int to) {
+        return replace(text, lineStart(text, from), lineEnd(text, to), "");
+    }
+
+    /** Returns the offset of the next line break, or the end of the text. */
+    static int contentEnd(String text, int from) {
+        int at = from;
+        while (at < text.length() && text.charAt(at) != '\n' && text.charAt(at) != '\r') at++;
+        return at;
+    }
+
+    /** Returns the offset after spaces and tabs. */
+    static int skipBlanks(String text, int from) {
+        int at = from;
+        while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) at++;
+        return at;
+    }
+
+    /** Returns the offset after white space and comments that start with {@code #}. */
+    static int skipComments(String text, int from) {
+        int at = from;
+        while (at < text.length() && " \t\r\n#".indexOf(text.charAt(at)) >= 0)
+            at = text.charAt(at) == '#' ? contentEnd(text, at) : at + 1;
+        return at;
+    }
+
+    /** Returns whether only blanks precede {@code at} in its line. */
+    static boolean startsLine(String text, int at) {
+        int before = at - 1;
+        while (before >= 0 && (text.charAt(before) == ' ' || text.charAt(before) == '\t')) before--;
+        return before < 0 || text.charAt(before) == '\n';
+    }
+
+    /** Returns the key of {@code name} below {@code parent}. */
+    static String join(String parent, String name) {
+        return parent.isEmpty() || name.startsWith("[") ? parent + name : parent + "." + name;
+    }
+
+    /** Reverses {@link #join}. */
+    static String relativize(String key, String parent) {
+        return key.substring(parent.length() + (!parent.isEmpty() && key.startsWith(".", parent.length()) ? 1 : 0));
+    }
+
+    /** Returns whether {@code key} is {@code parent} or is below it. */
+    static boolean isWithin(String key, String parent) {
+        return key.startsWith(parent) && (key.length() == parent.length() || isSeparator(key.charAt(parent.length())));
+    }
+
+    static boolean isSeparator(char c) {
+        return c == '.' || c == '[' || c == '@';
+    }
+
+    static boolean isIndex(String name) {
+        return name.matches("\\[[0-9]{1,9}]");
     }
 
     /** A string with double quotes that JSON, YAML and TOML read alike. */
@@ -56,7 +112,8 @@ final class Splice {
                 case '\r' -> out.append("\\r");
                 case '\t' -> out.append("\\t");
                 default -> {
-                    if (c < 0x20 || c == 0x7f) out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
+                    if (Character.isISOControl(c) || c == 0x2028 || c == 0x2029 || c >= 0xfffe)
+                        out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
                     else out.append(c);
                 }
             }

@@ -1,72 +1,185 @@
 package dev.attune.config.edit;
 
-import dev.attune.model.config.KeyPath;
-import java.util.regex.Matcher;
+import dev.attune.config.format.Document;
+import dev.attune.model.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** TOML: line by line, with the table that each line lies in. Values of several lines are left to the text editor. */
-final class TomlEditor implements KeyEditor {
-    private static final Pattern TABLE = Pattern.compile("\\s*\\[([^\\[\\]]+)]\\s*(#.*)?");
-    private static final Pattern PAIR = Pattern.compile(
-            "\\s*([A-Za-z0-9_.\"'-]+)\\s*=\\s*(\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|[^#\\s][^#]*?)\\s*(#.*)?");
-    private static final String NAME = "[A-Za-z0-9_-]+";
-    private static final Pattern BARE = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?|true|false");
+/** Edits TOML. The parser reports no positions, so this class scans the text that the parser has accepted. */
+final class TomlEditor extends KeyEditor {
+    private static final Pattern BARE_NAME = Pattern.compile("[A-Za-z0-9_-]+");
+    private static final Pattern NUMBER = Pattern.compile(
+            "[-+]?(inf|nan|(0|[1-9][0-9_]*)(\\.[0-9][0-9_]*)?([eE][-+]?[0-9][0-9_]*)?)|0x[0-9A-Fa-f_]+|0o[0-7_]+|0b[01_]+");
+    private static final String TIME = "\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?";
+    private static final Pattern DATE =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d([Tt ]" + TIME + "([Zz]|[-+]\\d\\d:\\d\\d)?)?|" + TIME);
+
+    private final InlineSyntax syntax;
+    private final Map<String, SourceNode> tableArrays = new HashMap<>();
+    private final Set<SourceNode> tables = new HashSet<>();
+    private int at;
+
+    TomlEditor(String text) {
+        super(text);
+        syntax = new InlineSyntax(text, name -> spellName(name) + " = ");
+        SourceNode table = root;
+        for (at = Splice.skipComments(text, 0); at < text.length(); at = Splice.skipComments(text, at)) {
+            if (text.charAt(at) == '[') table = scanHeader();
+            else scanPair(table);
+            table.end = at;
+        }
+    }
+
+    private SourceNode scanHeader() {
+        int start = at;
+        int brackets = text.startsWith("[[", at) ? 2 : 1;
+        at += brackets;
+        String key = "";
+        for (String name : scanNames()) {
+            SourceNode array = tableArrays.get(key);
+            key = Splice.join(array == null ? key : array.lastChild().key, name);
+        }
+        at += brackets;
+        SourceNode table;
+        if (brackets == 1) {
+            table = add(root, key, start);
+        } else {
+            SourceNode array = tableArrays.computeIfAbsent(key, absent -> add(root, absent, start));
+            array.kind = SourceNode.Kind.LIST;
+            array.implicit = true;
+            table = add(array, array.nextIndex(), start);
+        }
+        table.kind = SourceNode.Kind.MAP;
+        table.start = at;
+        tables.add(table);
+        return table;
+    }
+
+    private void scanPair(SourceNode table) {
+        int start = at;
+        SourceNode node = add(table, scanNames().stream().reduce("", Splice::join), start);
+        at = Splice.skipBlanks(text, at + 1);
+        scanValue(node);
+    }
+
+    private List<String> scanNames() {
+        List<String> names = new ArrayList<>();
+        while (true) {
+            int start = Splice.skipBlanks(text, at);
+            at = start;
+            if (skipString()) {
+                names.add(unquote(text.substring(start, at)));
+            } else {
+                while (" \t.=]".indexOf(text.charAt(at)) < 0) at++;
+                names.add(text.substring(start, at));
+            }
+            at = Splice.skipBlanks(text, at);
+            if (text.charAt(at) != '.') return names;
+            at++;
+        }
+    }
+
+    private static String unquote(String quoted) {
+        if (!quoted.contains("\\")) return quoted.substring(1, quoted.length() - 1);
+        return Document.stored("name.toml", Bytes.utf8("name = " + quoted))
+                .values()
+                .get(0);
+    }
+
+    private void scanValue(SourceNode node) {
+        node.start = at;
+        char first = text.charAt(at);
+        if (first == '[' || first == '{') {
+            node.kind = first == '[' ? SourceNode.Kind.LIST : SourceNode.Kind.MAP;
+            node.inline = true;
+            for (at = Splice.skipComments(text, at + 1);
+                    "]}".indexOf(text.charAt(at)) < 0;
+                    at = Splice.skipComments(text, at)) {
+                if (text.charAt(at) == ',') at++;
+                else if (first == '{') scanPair(node);
+                else scanValue(add(node, node.nextIndex(), at));
+            }
+            at++;
+        } else if (!skipString()) {
+            while (at < text.length() && ",]}#\r\n".indexOf(text.charAt(at)) < 0) at++;
+            String literal = text.substring(node.start, at).stripTrailing();
+            at = node.start + literal.length();
+            node.type = classify(literal);
+        }
+        node.end = at;
+    }
+
+    /** Moves past a string of any of the four kinds, and returns whether there was one. */
+    private boolean skipString() {
+        char quote = text.charAt(at);
+        if (quote != '"' && quote != '\'') return false;
+        String triple = String.valueOf(quote).repeat(3);
+        String delimiter = text.startsWith(triple, at) ? triple : String.valueOf(quote);
+        at += delimiter.length();
+        while (!text.startsWith(delimiter, at)) at += text.charAt(at) == '\\' && quote == '"' ? 2 : 1;
+        while (at < text.length() && text.charAt(at) == quote) at++;
+        return true;
+    }
 
     @Override
-    public String set(String text, String key, String value) {
-        int insertAt = -1;
-        String insertTable = "";
-        int firstTable = text.length();
-        String table = "";
-        for (int at = 0; at < text.length(); at = Splice.lineEnd(text, at)) {
-            String line = line(text, at);
-            Matcher head = TABLE.matcher(line);
-            if (head.matches()) {
-                table = plain(head.group(1)) + ".";
-                firstTable = Math.min(firstTable, at);
-            }
-            Matcher pair = PAIR.matcher(line);
-            boolean isPair = !head.matches() && pair.matches();
-            if (isPair && (table + plain(pair.group(1))).equals(key))
-                return Splice.replace(text, at + pair.start(2), at + pair.end(2), literal(pair.group(2), value));
-            if ((isPair || head.matches()) && key.startsWith(table) && table.length() >= insertTable.length()) {
-                insertAt = Splice.lineEnd(text, at);
-                insertTable = table;
-            }
-        }
-        if (insertAt < 0 || insertTable.isEmpty()) insertAt = insertAt < 0 ? firstTable : insertAt;
-        StringBuilder name = new StringBuilder();
-        for (String each : KeyPath.names(key.substring(insertTable.length())))
-            name.append(name.length() > 0 ? "." : "").append(each.matches(NAME) ? each : Splice.quoted(each));
-        String pair = name + " = " + literal("", value) + "\n";
-        return Splice.closed(text.substring(0, insertAt)) + pair + text.substring(insertAt);
+    ValueType classify(String literal) {
+        if (DATE.matcher(literal).matches()) return ValueType.DATE;
+        return NUMBER.matcher(literal).matches() ? ValueType.NUMBER : ValueType.infer(literal);
     }
 
     @Override
-    public String remove(String text, String key) {
-        String table = "";
-        for (int at = 0; at < text.length(); at = Splice.lineEnd(text, at)) {
-            String line = line(text, at);
-            Matcher head = TABLE.matcher(line);
-            if (head.matches()) table = plain(head.group(1)) + ".";
-            Matcher pair = PAIR.matcher(line);
-            if (!head.matches() && pair.matches() && (table + plain(pair.group(1))).equals(key))
-                return Splice.replace(text, at, Splice.lineEnd(text, at), "");
-        }
-        throw KeyEdits.refused(key, null);
+    String replace(SourceNode node, String value, ValueType type) {
+        if (tables.contains(node)) throw new NotEditableException(node.key, "is a table (expected: a key below it)");
+        boolean singleQuotes = type == ValueType.STRING
+                && text.charAt(node.start) == '\''
+                && value.chars().noneMatch(c -> c == '\'' || Character.isISOControl(c));
+        return Splice.replace(text, node.start, node.end, singleQuotes ? "'" + value + "'" : spell(value, type));
     }
 
-    private static String line(String text, int at) {
-        String line = text.substring(at, Splice.lineEnd(text, at));
-        return line.endsWith("\n") ? line.substring(0, line.length() - 1) : line;
+    @Override
+    String insert(String key, String value, ValueType type) {
+        SourceNode holder = findHolder(key);
+        List<String> names = listMissingNames(holder, key);
+        String literal = spell(value, type);
+        if (holder.inline) return syntax.append(holder, names, literal);
+        if (holder.implicit) return appendTable(holder, key, names, literal);
+        String pair = spellPair(names, literal);
+        if (holder.end == 0) return nodes.isEmpty() ? Splice.closed(text) + pair : pair + text;
+        return Splice.insertLines(text, holder.end, Splice.indent(text, holder.end) + pair);
     }
 
-    private static String plain(String name) {
-        return name.strip().replace("\"", "").replace("'", "");
+    private String appendTable(SourceNode array, String key, List<String> names, String literal) {
+        if (names.size() == 1) throw new NotEditableException(key, "is a table (expected: a key below it)");
+        int end = 0;
+        for (SourceNode node : nodes) if (Splice.isWithin(node.key, array.key)) end = Math.max(end, node.end);
+        SourceNode last = array.lastChild();
+        String header = text.substring(Splice.lineStart(text, last.entryStart), last.start);
+        return Splice.insertLines(text, end, "\n" + header + "\n" + spellPair(names.subList(1, names.size()), literal));
     }
 
-    private static String literal(String old, String value) {
-        boolean string = old.startsWith("\"") || old.startsWith("'");
-        return !string && BARE.matcher(value).matches() ? value : Splice.quoted(value);
+    private String spellPair(List<String> names, String literal) {
+        int dotted = names.indexOf("[0]") > 0 ? names.indexOf("[0]") : names.size();
+        return names.subList(0, dotted).stream().map(TomlEditor::spellName).collect(Collectors.joining(".")) + " = "
+                + syntax.nest(names.subList(dotted, names.size()), literal) + "\n";
+    }
+
+    @Override
+    String remove(SourceNode node) {
+        SourceNode top = findOutermost(node, syntax::isBare);
+        return top.requireParent().inline ? syntax.remove(top) : Splice.removeLines(text, top.entryStart, top.end);
+    }
+
+    private static String spellName(String name) {
+        return BARE_NAME.matcher(name).matches() ? name : Splice.quoted(name);
+    }
+
+    private static String spell(String value, ValueType type) {
+        return type == ValueType.STRING ? Splice.quoted(value) : value;
     }
 }

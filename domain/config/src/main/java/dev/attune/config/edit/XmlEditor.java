@@ -1,177 +1,212 @@
 package dev.attune.config.edit;
 
+import dev.attune.config.format.XmlDoctype;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** XML: one pass over the tags of the (valid) text finds where each element's content and attributes lie. */
-final class XmlEditor implements KeyEditor {
-    /** An element at {@code [start, end)} with its content at {@code [inner, innerEnd)}. */
-    private static final class Element {
-        final String name;
-        final @Nullable Element parent;
-        final int start;
-        final int tagEnd;
-        int inner;
-        int innerEnd;
-        int end;
-        final List<Element> children = new ArrayList<>();
+/** Edits XML. The value of an element is its content, and the value of an attribute is the text between its quotes. */
+final class XmlEditor extends KeyEditor {
+    private static final Pattern NAME = Pattern.compile("[^\\s/>]+");
+    private static final Pattern ATTRIBUTE = Pattern.compile("\\s+([^\\s=/>]+)\\s*=\\s*(\"[^\"]*\"|'[^']*')");
 
-        Element(String name, @Nullable Element parent, int start, int tagEnd) {
-            this.name = name;
-            this.parent = parent;
-            this.start = start;
-            this.tagEnd = tagEnd;
+    /** An element with the offsets of its parts. One that closes itself has the content offset {@code end}. */
+    private record Element(
+            String name,
+            int start,
+            List<MatchResult> attributes,
+            int content,
+            List<Element> children,
+            int contentEnd,
+            int end) {
+        boolean closesItself() {
+            return content == end;
+        }
+
+        int attributesEnd() {
+            return attributes.isEmpty()
+                    ? start + 1 + name.length()
+                    : attributes.get(attributes.size() - 1).end();
         }
     }
 
-    private String text = "";
+    private final String markup;
+    private final Map<SourceNode, Element> elements = new HashMap<>();
 
-    @Override
-    public String set(String given, String key, String value) {
-        Element root = scan(given);
-        int sign = key.indexOf('@');
-        if (sign >= 0) {
-            Element holder = sign == 0 ? root : find(root, key.substring(0, sign));
-            if (holder == null) throw KeyEdits.refused(key, null);
-            return attribute(holder, key.substring(sign + 1), value);
-        }
-        Element found = find(root, key);
-        if (found == null) return insert(root, key, value);
-        if (!found.children.isEmpty() || found.inner < 0) throw KeyEdits.refused(key, null);
-        return Splice.replace(text, found.inner, found.innerEnd, escaped(value));
+    XmlEditor(String text) {
+        super(text);
+        markup = XmlDoctype.blank(text);
+        register(root, scan(findTag(0)));
     }
 
-    private String attribute(Element holder, String name, String value) {
-        String tag = text.substring(holder.start, holder.tagEnd);
-        var old = java.util.regex.Pattern.compile(
-                        "\\s" + java.util.regex.Pattern.quote(name) + "\\s*=\\s*(\"[^\"]*\"|'[^']*')")
-                .matcher(tag);
-        String literal = "\"" + escaped(value).replace("\"", "&quot;") + "\"";
-        if (old.find()) return Splice.replace(text, holder.start + old.start(1), holder.start + old.end(1), literal);
-        int at = holder.start + 1 + holder.name.length();
-        return Splice.replace(text, at, at, " " + name + "=" + literal);
-    }
-
-    private String insert(Element root, String key, String value) {
-        if (key.contains("[")) throw KeyEdits.refused(key, null);
-        Element holder = root;
-        String missing = key;
-        for (int dot = key.lastIndexOf('.'); dot > 0; dot = key.lastIndexOf('.', dot - 1)) {
-            Element above = find(root, key.substring(0, dot));
-            if (above == null) continue;
-            holder = above;
-            missing = key.substring(dot + 1);
-            break;
-        }
-        if (holder.inner < 0) throw KeyEdits.refused(key, null);
-        String[] names = missing.split("\\.", -1);
-        StringBuilder member = new StringBuilder();
-        for (String name : names) member.append('<').append(name).append('>');
-        member.append(escaped(value));
-        for (int i = names.length - 1; i >= 0; i--)
-            member.append("</").append(names[i]).append('>');
-        if (holder.children.isEmpty()) return Splice.replace(text, holder.innerEnd, holder.innerEnd, member.toString());
-        Element last = holder.children.get(holder.children.size() - 1);
-        boolean ownLine =
-                text.substring(Splice.lineStart(text, last.start), last.start).isBlank();
-        String gap = ownLine ? "\n" + Splice.indent(text, last.start) : "";
-        return Splice.replace(text, last.end, last.end, gap + member);
-    }
-
-    @Override
-    public String remove(String given, String key) {
-        Element root = scan(given);
-        Element found = find(root, key);
-        if (found == null) throw KeyEdits.refused(key, null);
-        while (found.parent != null && found.parent.children.size() == 1 && found.parent.parent != null)
-            found = found.parent;
-        int from = Splice.lineStart(text, found.start);
-        int to = Splice.lineEnd(text, found.end);
-        boolean ownLines = text.substring(from, found.start).isBlank()
-                && text.substring(found.end, to).isBlank();
-        return ownLines ? Splice.replace(text, from, to, "") : Splice.replace(text, found.start, found.end, "");
-    }
-
-    private static @Nullable Element find(Element root, String key) {
-        Element holder = root;
-        String rest = key;
+    private int findTag(int from) {
+        int at = markup.indexOf('<', from);
         while (true) {
-            Element next = null;
-            String after = "";
-            for (Element each : holder.children) {
-                String name = indexed(holder, each);
-                if (rest.equals(name)) return each;
-                if (rest.startsWith(name + ".")) {
-                    next = each;
-                    after = rest.substring(name.length() + 1);
-                    break;
-                }
-            }
-            if (next == null) return null;
-            holder = next;
-            rest = after;
+            int next =
+                    markup.startsWith("<![CDATA[", at) ? markup.indexOf("]]>", at) : XmlDoctype.skipComment(markup, at);
+            if (next == at) return at;
+            at = markup.indexOf('<', next);
         }
     }
 
-    private static String indexed(Element holder, Element child) {
-        int count = 0;
-        int index = 0;
-        for (Element each : holder.children) {
-            if (each == child) index = count;
-            if (each.name.equals(child.name)) count++;
+    private Element scan(int start) {
+        Matcher matcher = NAME.matcher(markup);
+        if (!matcher.find(start + 1)) throw new IllegalStateException("the text was parsed before");
+        String name = matcher.group();
+        int at = matcher.end();
+        List<MatchResult> attributes = new ArrayList<>();
+        for (matcher.usePattern(ATTRIBUTE); matcher.region(at, markup.length()).lookingAt(); at = matcher.end())
+            attributes.add(matcher.toMatchResult());
+        int content = markup.indexOf('>', at) + 1;
+        List<Element> children = new ArrayList<>();
+        if (markup.charAt(content - 2) == '/')
+            return new Element(name, start, attributes, content, children, content, content);
+        at = findTag(content);
+        while (!markup.startsWith("</", at)) {
+            Element child = scan(at);
+            children.add(child);
+            at = findTag(child.end);
         }
-        return count > 1 ? child.name + "[" + index + "]" : child.name;
+        return new Element(name, start, attributes, content, children, at, markup.indexOf('>', at) + 1);
     }
 
-    private Element scan(String given) {
-        text = given;
-        Element root = null;
-        Element open = null;
-        for (int at = text.indexOf('<'); at >= 0; at = text.indexOf('<', at)) {
-            if (text.startsWith("<!--", at)) at = text.indexOf("-->", at) + 3;
-            else if (text.startsWith("<![CDATA[", at)) at = text.indexOf("]]>", at) + 3;
-            else if (text.startsWith("<?", at)) at = text.indexOf("?>", at) + 2;
-            else if (text.startsWith("</", at)) {
-                if (open == null) break;
-                open.innerEnd = at;
-                at = text.indexOf('>', at) + 1;
-                open.end = at;
-                open = open.parent;
-            } else {
-                int end = tagEnd(at);
-                boolean alone = text.charAt(end - 2) == '/';
-                Element element = new Element(name(at), open, at, end);
-                if (open != null) open.children.add(element);
-                if (root == null) root = element;
-                element.inner = alone ? -1 : end;
-                element.end = end;
-                if (!alone) open = element;
-                at = end;
-            }
+    private void register(SourceNode node, Element element) {
+        elements.put(node, element);
+        node.kind = element.children.isEmpty() ? SourceNode.Kind.SCALAR : SourceNode.Kind.MAP;
+        node.start = element.content;
+        node.end = element.contentEnd;
+        for (MatchResult each : element.attributes) {
+            if (each.group(1).equals("xmlns") || each.group(1).startsWith("xmlns:")) continue;
+            SourceNode attribute = new SourceNode(node, node.key + "@" + stripPrefix(each.group(1)), each.start());
+            attribute.start = each.start(2) + 1;
+            attribute.end = each.end(2) - 1;
+            nodes.add(attribute);
         }
-        if (root == null) throw new IllegalStateException("no element in a valid text");
-        return root;
-    }
-
-    private int tagEnd(int at) {
-        char quote = 0;
-        for (int i = at; ; i++) {
-            char c = text.charAt(i);
-            if (quote != 0) quote = c == quote ? 0 : quote;
-            else if (c == '"' || c == '\'') quote = c;
-            else if (c == '>') return i + 1;
+        Map<String, Integer> counts = new HashMap<>();
+        for (Element child : element.children) counts.merge(stripPrefix(child.name), 1, Integer::sum);
+        Map<String, Integer> seen = new HashMap<>();
+        for (Element child : element.children) {
+            String name = stripPrefix(child.name);
+            if (counts.getOrDefault(name, 0) > 1) name += "[" + (seen.merge(name, 1, Integer::sum) - 1) + "]";
+            register(add(node, name, child.start), child);
         }
     }
 
-    private String name(int at) {
-        int end = at + 1;
-        while (" \t\r\n/>".indexOf(text.charAt(end)) < 0) end++;
-        String name = text.substring(at + 1, end);
+    private static String stripPrefix(String name) {
         return name.substring(name.indexOf(':') + 1);
     }
 
-    private static String escaped(String value) {
-        return value.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    @Override
+    ValueType classify(String literal) {
+        return ValueType.STRING;
+    }
+
+    @Override
+    boolean hasAttributes() {
+        return true;
+    }
+
+    @Override
+    boolean shiftsSiblings(SourceNode node) {
+        return node.key.endsWith("]");
+    }
+
+    @Override
+    String replace(SourceNode node, String value, ValueType type) {
+        Element element = elements.get(node);
+        if (element == null)
+            return Splice.replace(text, node.start, node.end, escapeAttribute(value, text.charAt(node.end)));
+        if (element.closesItself()) return appendContent(element, escape(value));
+        // White space and comments around the value stay.
+        int from = node.start;
+        while (Character.isWhitespace(text.charAt(from)) || text.startsWith("<!--", from))
+            from = Math.max(from + 1, XmlDoctype.skipComment(text, from));
+        int to = node.end;
+        while (to > from) {
+            int comment = text.startsWith("-->", to - 3) ? text.lastIndexOf("<!--", to - 4) : -1;
+            if (comment >= from) to = comment;
+            else if (Character.isWhitespace(text.charAt(to - 1))) to--;
+            else break;
+        }
+        boolean cdata = text.startsWith("<![CDATA[", from) && !value.contains("]]>") && !value.contains("\r");
+        return Splice.replace(text, from, to, cdata ? "<![CDATA[" + value + "]]>" : escape(value));
+    }
+
+    private String appendContent(Element element, String content) {
+        return element.closesItself()
+                ? Splice.replace(text, element.end - 2, element.end, ">" + content + "</" + element.name + ">")
+                : Splice.insert(text, element.contentEnd, content);
+    }
+
+    @Override
+    String insert(String key, String value, ValueType type) {
+        SourceNode holder = findHolder(key);
+        // An index after a single element asks for its sibling.
+        if (holder.parent != null && key.startsWith("[", holder.key.length())) holder = holder.parent;
+        Element parent = elements.get(holder);
+        if (parent == null) throw new NotEditableException(key, "is below an attribute (expected: below an element)");
+        String[] missing = Splice.relativize(key, holder.key).split("@", 2);
+        String attribute = missing.length == 1 ? "" : " " + missing[1] + "=\"" + escapeAttribute(value, '"') + "\"";
+        if (missing[0].isEmpty()) return Splice.insert(text, parent.attributesEnd(), attribute);
+        String[] names = missing[0].replaceAll("\\[[0-9]+]", "").split("\\.", -1);
+        Element before = parent.children.isEmpty() ? null : parent.children.get(parent.children.size() - 1);
+        for (Element child : parent.children)
+            if (stripPrefix(child.name).equals(stripPrefix(names[0]))) {
+                before = child;
+                names[0] = child.name;
+            }
+        String added = escape(value);
+        for (int i = names.length - 1; i >= 0; i--)
+            added = i == names.length - 1 && !attribute.isEmpty()
+                    ? "<" + names[i] + attribute + "/>"
+                    : "<" + names[i] + ">" + added + "</" + names[i] + ">";
+        if (before == null) return appendContent(parent, added);
+        if (!Splice.startsLine(text, before.start)) return Splice.insert(text, before.end, added);
+        int next = Splice.skipBlanks(text, before.end);
+        return Splice.insert(
+                text,
+                text.startsWith("<!--", next) ? XmlDoctype.skipComment(text, next) : before.end,
+                "\n" + Splice.indent(text, before.start) + added);
+    }
+
+    @Override
+    String remove(SourceNode node) {
+        if (!elements.containsKey(node)) return Splice.replace(text, node.entryStart, node.end + 1, "");
+        Element gone =
+                Objects.requireNonNull(elements.get(shiftsSiblings(node) ? node : findOutermost(node, this::isBare)));
+        boolean ownLines = Splice.startsLine(text, gone.start)
+                && Splice.skipBlanks(text, gone.end) == Splice.contentEnd(text, gone.end);
+        return ownLines
+                ? Splice.removeLines(text, gone.start, gone.end)
+                : Splice.replace(text, gone.start, gone.end, "");
+    }
+
+    /** Returns whether an element has nothing but its one child, and is not part of a list. */
+    private boolean isBare(SourceNode node) {
+        Element element = Objects.requireNonNull(elements.get(node));
+        Element only = element.children.get(0);
+        return element.attributes.isEmpty()
+                && !shiftsSiblings(node)
+                && text.substring(element.content, only.start).isBlank()
+                && text.substring(only.end, element.contentEnd).isBlank();
+    }
+
+    private static String escape(String value) {
+        return value.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\r", "&#13;");
+    }
+
+    private static String escapeAttribute(String value, char quote) {
+        return escape(value)
+                .replace(String.valueOf(quote), quote == '"' ? "&quot;" : "&apos;")
+                .replace("\n", "&#10;")
+                .replace("\t", "&#9;");
     }
 }

@@ -1,199 +1,315 @@
 package dev.attune.config.edit;
 
-import dev.attune.config.format.Documents;
 import dev.attune.config.format.YamlScalar;
-import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
-import dev.attune.model.config.KeyPath;
-import java.io.StringReader;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.DumperOptions;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.events.AliasEvent;
+import org.yaml.snakeyaml.events.CollectionStartEvent;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
-/** YAML: the node tree knows where each value begins and ends; plain and quoted spelling of the old value is kept. */
-final class YamlEditor implements KeyEditor {
-    private static final String PLAIN = "[A-Za-z0-9_./][A-Za-z0-9_./+@%-]*( [A-Za-z0-9_./+@%-]+)*";
+/** Edits YAML, and keeps anchors, tags and the style of quotes. It scans events, because only they locate an alias. */
+final class YamlEditor extends KeyEditor {
+    private static final Resolver RESOLVER = new Resolver();
+    private static final Map<Tag, ValueType> TYPES = Map.of(
+            Tag.STR,
+            ValueType.STRING,
+            Tag.INT,
+            ValueType.NUMBER,
+            Tag.FLOAT,
+            ValueType.NUMBER,
+            Tag.BOOL,
+            ValueType.BOOLEAN,
+            Tag.NULL,
+            ValueType.NULL,
+            Tag.TIMESTAMP,
+            ValueType.DATE);
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./][A-Za-z0-9_./+@% -]*(?<! )");
+    /** An anchor or a tag. */
+    private static final Pattern PROPERTY = Pattern.compile("!<[^>]*>|[&!][^\\s,\\[\\]{}]*");
 
-    /**
-     * Where a key is, or the deepest map above it and what of the key is missing there.
-     *
-     * @param above where {@code holder} itself is; null for the root and for elements of lists
-     */
-    private record Found(
-            @Nullable MappingNode holder,
-            @Nullable NodeTuple tuple,
-            @Nullable Node value,
-            String missing,
-            @Nullable Found above) {
-        boolean isScalar() {
-            return value instanceof ScalarNode;
-        }
-    }
+    private final InlineSyntax syntax;
+    private final Parser parser;
+    private final Map<String, SourceNode> anchors = new HashMap<>();
+    /** For each node, the offset after its colon or dash and after its anchor and tag. */
+    private final Map<SourceNode, Integer> headEnds = new HashMap<>();
 
-    private String text = "";
+    private final Map<SourceNode, Tag> tags = new HashMap<>();
+    // Marks count code points, so each conversion continues from the last.
+    private int lastCodePoint;
+    private int lastOffset;
 
-    @Override
-    public String set(String given, String key, String value) {
-        text = given;
-        Node root = root();
-        if (root == null) return Splice.closed(text) + lines(KeyPath.names(key), "", value);
-        Found found = find(root, key, null);
-        Node old = found.value;
-        if (old instanceof ScalarNode scalar) {
-            int from = offset(scalar.getStartMark().getIndex());
-            int to = offset(scalar.getEndMark().getIndex());
-            String by = scalar(value, scalar.getScalarStyle());
-            if (from == to) return Splice.replace(text, from, to, " " + by);
-            boolean block = scalar.getScalarStyle() == DumperOptions.ScalarStyle.LITERAL
-                    || scalar.getScalarStyle() == DumperOptions.ScalarStyle.FOLDED;
-            return Splice.replace(text, from, to, block ? by + "\n" : by);
-        }
-        if (old != null || found.holder == null) throw KeyEdits.refused(key, null);
-        return insert(found.holder, KeyPath.names(found.missing), value);
-    }
-
-    private String insert(MappingNode holder, List<String> missing, String value) {
-        // A list that is not there yet would have to be written as a map with numbers.
-        for (String each : missing.subList(1, missing.size()))
-            if (isNumber(each)) throw KeyEdits.refused(KeyPath.join(missing), null);
-        List<NodeTuple> tuples = holder.getValue();
-        if (holder.getFlowStyle() == DumperOptions.FlowStyle.FLOW) {
-            StringBuilder member = new StringBuilder(tuples.isEmpty() ? "" : ", ");
-            for (int i = 0; i < missing.size(); i++)
-                member.append(i > 0 ? "{" : "").append(name(missing.get(i))).append(": ");
-            member.append(scalar(value, DumperOptions.ScalarStyle.DOUBLE_QUOTED))
-                    .append("}".repeat(missing.size() - 1));
-            int close = offset(holder.getEndMark().getIndex()) - 1;
-            return Splice.replace(text, close, close, member.toString());
-        }
-        NodeTuple last = tuples.get(tuples.size() - 1);
-        int end = Splice.lineEnd(text, Math.max(0, lastOffset(last) - 1));
-        String head = text.substring(0, end);
-        String indent = " ".repeat(tuples.get(0).getKeyNode().getStartMark().getColumn());
-        return Splice.closed(head) + lines(missing, indent, value) + text.substring(end);
-    }
-
-    /** Behind the last character of an entry; collections end where the next token starts, so leaves are asked. */
-    private int lastOffset(NodeTuple tuple) {
-        Node node = tuple.getValueNode();
-        while (true) {
-            if (node instanceof MappingNode map
-                    && map.getFlowStyle() != DumperOptions.FlowStyle.FLOW
-                    && !map.getValue().isEmpty())
-                node = map.getValue().get(map.getValue().size() - 1).getValueNode();
-            else if (node instanceof SequenceNode list
-                    && list.getFlowStyle() != DumperOptions.FlowStyle.FLOW
-                    && !list.getValue().isEmpty())
-                node = list.getValue().get(list.getValue().size() - 1);
-            else return offset(node.getEndMark().getIndex());
-        }
-    }
-
-    private static String lines(List<String> names, String indent, String value) {
-        StringBuilder out = new StringBuilder();
-        for (int i = 0; i < names.size(); i++) {
-            out.append(indent).append("  ".repeat(i)).append(name(names.get(i))).append(':');
-            out.append(i + 1 < names.size() ? "\n" : " " + scalar(value, null) + "\n");
-        }
-        return out.toString();
-    }
-
-    private static String name(String name) {
-        if (isNumber(name)) return name.substring(1, name.length() - 1);
-        return name.matches("[A-Za-z_][A-Za-z0-9_-]*") ? name : Splice.quoted(name);
-    }
-
-    private static boolean isNumber(String name) {
-        return name.matches("\\[[0-9]+]");
-    }
-
-    @Override
-    public String remove(String given, String key) {
-        text = given;
-        Node root = root();
-        if (root == null) throw KeyEdits.refused(key, null);
-        Found found = find(root, key, null);
-        while (found.holder != null && found.holder.getValue().size() == 1 && found.above != null) found = found.above;
-        if (found.tuple == null || found.holder == null) throw KeyEdits.refused(key, null);
-        if (found.holder.getFlowStyle() == DumperOptions.FlowStyle.FLOW)
-            return removeFlow(found.holder.getValue(), found.tuple);
-        int from = Splice.lineStart(
-                text, offset(found.tuple.getKeyNode().getStartMark().getIndex()));
-        int to = Splice.lineEnd(text, Math.max(from, lastOffset(found.tuple) - 1));
-        return Splice.replace(text, from, to, "");
-    }
-
-    private String removeFlow(List<NodeTuple> all, NodeTuple gone) {
-        int index = all.indexOf(gone);
-        int from = offset(gone.getKeyNode().getStartMark().getIndex());
-        int to = offset(gone.getValueNode().getEndMark().getIndex());
-        if (index > 0)
-            from = offset(all.get(index - 1).getValueNode().getEndMark().getIndex());
-        else if (all.size() > 1)
-            to = offset(all.get(1).getKeyNode().getStartMark().getIndex());
-        return Splice.replace(text, from, to, "");
-    }
-
-    private @Nullable Node root() {
+    YamlEditor(String text) {
+        super(text);
+        syntax = new InlineSyntax(text, name -> spellName(name) + ": ");
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
-        return new Yaml(new SafeConstructor(options)).compose(new StringReader(text));
+        parser = new ParserImpl(new StreamReader(text), options);
+        while (!parser.checkEvent(Event.ID.StreamEnd) && !(parser.peekEvent() instanceof NodeEvent)) parser.getEvent();
+        if (!parser.checkEvent(Event.ID.StreamEnd))
+            scan(root, toOffset(parser.peekEvent().getStartMark()));
     }
 
-    /** Looks behind every name that the key begins with: {@code a.b} may stand beside {@code a} with a {@code c}. */
-    private static Found find(Node node, String rest, @Nullable Found above) {
-        if (node instanceof SequenceNode list) {
-            for (int i = 0; i < list.getValue().size(); i++) {
-                String below = Splice.below(rest, "[" + i + "]");
-                if (below == null) continue;
-                Node element = list.getValue().get(i);
-                return below.isEmpty() ? new Found(null, null, element, "", null) : find(element, below, null);
-            }
-            return new Found(null, null, null, rest, null);
+    private void scan(SourceNode node, int afterIndicator) {
+        NodeEvent event = (NodeEvent) parser.getEvent();
+        int end = toOffset(event.getEndMark());
+        int head = skipProperties(afterIndicator, end);
+        headEnds.put(node, head);
+        node.start = Splice.skipComments(text, head);
+        node.end = end;
+        if (event instanceof AliasEvent) {
+            SourceNode target = Objects.requireNonNull(anchors.get(event.getAnchor()));
+            node.alias = true;
+            node.kind = target.kind;
+            node.inherited.add(target);
+            return;
         }
-        if (!(node instanceof MappingNode map)) return new Found(null, null, null, rest, null);
-        Found best = new Found(map, null, null, rest, above);
-        for (NodeTuple tuple : map.getValue()) {
-            if (!(tuple.getKeyNode() instanceof ScalarNode name)) continue;
-            String below = Splice.below(rest, YamlScalar.key(name));
-            if (below == null) continue;
-            Found here = new Found(map, tuple, tuple.getValueNode(), "", above);
-            Found found = below.isEmpty() ? here : find(tuple.getValueNode(), below, here);
-            if (found.isScalar()) return found;
-            boolean better = found.holder != null || found.value != null;
-            if (better && found.missing.length() < best.missing.length()) best = found;
-        }
-        return best;
+        if (event.getAnchor() != null) anchors.put(event.getAnchor(), node);
+        if (event instanceof ScalarEvent scalar) scanScalar(node, scalar, head);
+        else scanCollection(node, (CollectionStartEvent) event);
     }
 
-    private static String scalar(String value, DumperOptions.@Nullable ScalarStyle style) {
-        if (style == DumperOptions.ScalarStyle.SINGLE_QUOTED && !value.contains("\n") && !value.contains("\t"))
-            return "'" + value.replace("'", "''") + "'";
-        boolean quoted = style == DumperOptions.ScalarStyle.DOUBLE_QUOTED;
-        return !quoted && value.matches(PLAIN) && readsAlike(value) ? value : Splice.quoted(value);
-    }
-
-    /** Whether the value needs no quotes: {@code 0755} would be another number without them. */
-    private static boolean readsAlike(String value) {
-        try {
-            return Map.of("v", value).equals(Documents.keys("v.yaml", Bytes.utf8("v: " + value)));
-        } catch (AttuneException e) {
-            return false;
+    private int skipProperties(int from, int limit) {
+        int head = from;
+        while (true) {
+            int next = Splice.skipComments(text, head);
+            Matcher property = PROPERTY.matcher(text).region(next, text.length());
+            if (next >= limit || !property.lookingAt()) return head;
+            head = property.end();
         }
     }
 
-    /** Marks count code points. */
-    private int offset(int codePoints) {
-        return text.offsetByCodePoints(0, codePoints);
+    private void scanScalar(SourceNode node, ScalarEvent scalar, int head) {
+        node.kind = SourceNode.Kind.SCALAR;
+        node.type = TYPES.getOrDefault(resolveTag(scalar), ValueType.STRING);
+        if (scalar.getTag() != null) tags.put(node, resolveTag(scalar));
+        if (scalar.isPlain() && scalar.getValue().isEmpty()) {
+            node.start = head;
+            node.end = head;
+        } else if (isBlock(node)) {
+            // The empty lines after a block belong to the layout, unless the value keeps them.
+            int last = node.end - 1;
+            if (!scalar.getValue().endsWith("\n\n")) while (Character.isWhitespace(text.charAt(last))) last--;
+            node.end = Splice.contentEnd(text, last);
+        }
+    }
+
+    private void scanCollection(SourceNode node, CollectionStartEvent event) {
+        boolean list = event.is(Event.ID.SequenceStart);
+        node.kind = list ? SourceNode.Kind.LIST : SourceNode.Kind.MAP;
+        node.inline = event.isFlow();
+        node.end = node.start;
+        while (parser.peekEvent() instanceof NodeEvent next) {
+            int start = list && !node.inline ? Splice.skipComments(text, node.end) : toOffset(next.getStartMark());
+            if (list) scan(add(node, node.nextIndex(), start), node.inline ? start : start + 1);
+            else scanEntry(node, start);
+            node.end = node.lastChild().end;
+        }
+        Event close = parser.getEvent();
+        if (node.inline) node.end = toOffset(close.getEndMark());
+    }
+
+    private void scanEntry(SourceNode map, int start) {
+        Event event = parser.peekEvent();
+        SourceNode label = new SourceNode(map, "", start);
+        scan(label, start);
+        SourceNode written = label.alias ? label.inherited.get(0) : label;
+        String name = event instanceof ScalarEvent scalar
+                ? YamlScalar.key(
+                        new ScalarNode(resolveTag(scalar), scalar.getValue(), null, null, scalar.getScalarStyle()))
+                : text.substring(written.start, written.end);
+        int colon = Splice.skipComments(text, label.end);
+        SourceNode entry = add(map, name, start);
+        scan(entry, text.startsWith(":", colon) ? colon + 1 : label.end);
+        if (name.equals("<<"))
+            map.inherited.addAll(entry.kind == SourceNode.Kind.LIST ? entry.children : List.of(entry));
+    }
+
+    private static Tag resolveTag(ScalarEvent scalar) {
+        String tag = scalar.getTag();
+        return tag == null || tag.equals("!")
+                ? RESOLVER.resolve(
+                        NodeId.scalar, scalar.getValue(), scalar.getImplicit().canOmitTagInPlainScalar())
+                : new Tag(tag);
+    }
+
+    private int toOffset(Mark mark) {
+        lastOffset = text.offsetByCodePoints(lastOffset, mark.getIndex() - lastCodePoint);
+        lastCodePoint = mark.getIndex();
+        return lastOffset;
+    }
+
+    @Override
+    ValueType classify(String literal) {
+        return literal.equals(literal.strip())
+                ? TYPES.getOrDefault(RESOLVER.resolve(NodeId.scalar, literal, true), ValueType.STRING)
+                : ValueType.STRING;
+    }
+
+    @Override
+    String replace(SourceNode node, String value, ValueType type) {
+        Tag tag = tags.get(node);
+        String changed =
+                replaceValue(node, isBlock(node) ? spellBlock(node, value, type) : spellLike(node, value, type));
+        if (tag == null || TYPES.getOrDefault(tag, type) == type) return changed;
+        // The tag would turn the value back into the old type.
+        int tagStart = text.lastIndexOf("!!", node.start);
+        Matcher property = PROPERTY.matcher(changed);
+        return tagStart >= node.entryStart && property.find(tagStart)
+                ? Splice.replace(changed, tagStart, Splice.skipBlanks(changed, property.end()), "")
+                : changed;
+    }
+
+    private String replaceValue(SourceNode node, String literal) {
+        return Splice.replace(text, node.start, node.end, node.start == node.end ? " " + literal : literal);
+    }
+
+    private String spellLike(SourceNode old, String value, ValueType type) {
+        if (type != ValueType.STRING) return value;
+        if (text.startsWith("'", old.start) && isPrintable(value)) return "'" + value.replace("'", "''") + "'";
+        if (text.startsWith("\"", old.start)) return Splice.quoted(value);
+        return Tag.STR.equals(tags.get(old)) && PLAIN.matcher(value).matches() ? value : spell(value, type);
+    }
+
+    /** Keeps the comment in the header of a block, and keeps the block if the new value has several lines. */
+    private String spellBlock(SourceNode old, String value, ValueType type) {
+        int headerEnd = Splice.contentEnd(text, old.start);
+        String comment = text.substring(old.start, headerEnd).replaceFirst("\\S+", "");
+        boolean fits = value.contains("\n")
+                && !value.endsWith("\n\n")
+                && !Character.isWhitespace(value.charAt(0))
+                && isPrintable(value.replace('\n', ' '));
+        if (!fits || old.end == headerEnd || old.end == text.length()) return spell(value, type) + comment;
+        int firstContent = headerEnd;
+        while (firstContent < old.end && Character.isWhitespace(text.charAt(firstContent))) firstContent++;
+        String indent = Splice.indent(text, firstContent);
+        return (value.endsWith("\n") ? "|" : "|-")
+                + comment
+                + value.lines()
+                        .map(line -> line.isEmpty() ? "\n" : "\n" + indent + line)
+                        .collect(Collectors.joining());
+    }
+
+    private static boolean isPrintable(String value) {
+        return value.chars().noneMatch(c -> Character.isISOControl(c) || c == 0x2028 || c == 0x2029 || c >= 0xfffe);
+    }
+
+    private boolean isBlock(SourceNode node) {
+        return node.start < node.end && "|>".indexOf(text.charAt(node.start)) >= 0;
+    }
+
+    private String spell(String value, ValueType type) {
+        boolean plain =
+                type != ValueType.STRING || (PLAIN.matcher(value).matches() && classify(value) == ValueType.STRING);
+        return plain ? value : Splice.quoted(value);
+    }
+
+    private String spellName(String name) {
+        if (Splice.isIndex(name)) return name.substring(1, name.length() - 1);
+        return name.matches("[A-Za-z_][A-Za-z0-9_-]*") && classify(name) == ValueType.STRING
+                ? name
+                : Splice.quoted(name);
+    }
+
+    @Override
+    String insert(String key, String value, ValueType type) {
+        SourceNode holder = findHolder(key);
+        if (holder.alias && holder.kind == SourceNode.Kind.LIST)
+            throw new NotEditableException(
+                    key,
+                    "belongs to an alias of " + holder.inherited.get(0).key + " (expected: edit the text of the file)");
+        List<String> names = listMissingNames(holder, key);
+        String literal = spell(value, type);
+        if (holder.alias)
+            return replaceValue(
+                    holder,
+                    "{<<: " + text.substring(holder.start, holder.end) + ", "
+                            + syntax.nest(names, literal).substring(1));
+        if (holder.parent == null && holder.children.isEmpty()) {
+            String lines = spellLines(names, 0, literal, names.get(0).equals("[0]"));
+            if (holder.start == holder.end) return Splice.closed(text) + lines;
+            if (holder.start == Splice.lineStart(text, holder.start))
+                return replaceValue(holder, lines.stripTrailing());
+        }
+        if (holder.kind == SourceNode.Kind.SCALAR) {
+            if (holder.start < holder.end || holder.requireParent().inline)
+                return replaceValue(holder, syntax.nest(names, literal));
+            return Splice.insertLines(
+                    text,
+                    holder.end,
+                    spellLines(
+                            names, findColumn(holder) + 2, literal, names.get(0).equals("[0]")));
+        }
+        if (holder.inline) return syntax.append(holder, names, literal);
+        return Splice.insertLines(
+                text,
+                holder.end,
+                spellLines(names, findColumn(holder.lastChild()), literal, holder.kind == SourceNode.Kind.LIST));
+    }
+
+    private int findColumn(SourceNode node) {
+        return node.entryStart - Splice.lineStart(text, node.entryStart);
+    }
+
+    private String spellLines(List<String> names, int column, String literal, boolean inList) {
+        StringBuilder lines = new StringBuilder(" ".repeat(column));
+        for (int i = 0; i < names.size(); i++) {
+            if (i == 0 ? inList : Splice.isIndex(names.get(i))) lines.append("- ");
+            else
+                lines.append(spellName(names.get(i)))
+                        .append(i + 1 == names.size() ? ": " : ":\n" + " ".repeat(column + 2 * i + 2));
+        }
+        return lines.append(literal).append('\n').toString();
+    }
+
+    @Override
+    String remove(SourceNode node) {
+        SourceNode top = findOutermost(node, map -> !anchors.containsValue(map) && (!map.inline || syntax.isBare(map)));
+        SourceNode holder = top.requireParent();
+        if (holder.inline) return syntax.remove(top);
+        String empty = holder.kind == SourceNode.Kind.LIST ? "[]" : "{}";
+        boolean emptied = holder.children.size() == 1;
+        if (!Splice.startsLine(text, top.entryStart)) {
+            // The entry shares its line with the dash of a list element.
+            if (emptied) return Splice.replace(text, top.entryStart, top.end, empty);
+            int next = Splice.lineEnd(text, top.end);
+            int sibling = holder.children.get(1).entryStart;
+            return Splice.replace(
+                    text,
+                    top.entryStart,
+                    sibling >= next && text.substring(next, sibling).isBlank() ? sibling : top.end,
+                    "");
+        }
+        String changed = removeLines(node, top);
+        return emptied && holder.parent != null
+                ? Splice.insert(changed, Objects.requireNonNull(headEnds.get(holder)), " " + empty)
+                : changed;
+    }
+
+    /** Removes a node and the first line of each map up to {@code top}. The comments between these lines stay. */
+    private String removeLines(SourceNode node, SourceNode top) {
+        SourceNode entry = node;
+        while (entry.requireParent().inline) entry = entry.requireParent();
+        String changed = Splice.removeLines(text, entry.entryStart, entry.end);
+        while (!entry.equals(top)) {
+            entry = entry.requireParent();
+            changed = Splice.removeLines(changed, entry.entryStart, entry.entryStart);
+        }
+        return changed;
     }
 }

@@ -33,6 +33,25 @@ public record Part(Map<String, String> keys, int start, int end) {
         return all.toString();
     }
 
+    /** Returns the condition as one name: the profiles, then {@code @} and the cloud platform if there is one. */
+    public String scope() {
+        return profiles() + (keys.containsKey(PLATFORM) ? "@" + keys.get(PLATFORM) : "");
+    }
+
+    /** Returns the keys that give a document this {@link #scope}. */
+    public static Map<String, String> createCondition(String scope) {
+        String[] names = scope.split("@", 2);
+        Map<String, String> condition = new LinkedHashMap<>();
+        if (!names[0].isEmpty()) condition.put(PROFILES, names[0]);
+        if (names.length > 1) condition.put(PLATFORM, names[1]);
+        return condition;
+    }
+
+    /** Returns whether a key is part of a document's condition. */
+    public static boolean isCondition(String key) {
+        return key.startsWith(ACTIVATE);
+    }
+
     /**
      * Whether it counts for a program with these active profiles, on no cloud platform that Spring knows. Without any,
      * the profile {@code default} is active.

@@ -80,9 +80,9 @@ final class KeyEditsTest {
     void aliasedValue_isNeverEditedBehindAnotherKeysBack() {
         Bytes text = Bytes.utf8("a: &x 1\nb: *x\n");
 
-        assertThatThrownBy(() -> KeyEdits.set("f.yaml", text, "b", "2"))
+        assertThatThrownBy(() -> KeyEdits.set("f.yaml", text, "a", "2"))
                 .isInstanceOf(AttuneException.class)
-                .hasMessageContaining("edit the text");
+                .hasMessageContaining("without also changing b");
     }
 
     @Test

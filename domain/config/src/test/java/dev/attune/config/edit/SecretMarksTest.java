@@ -31,7 +31,7 @@ final class SecretMarksTest {
                 Arguments.of("a.properties", "a=\"{secret}pw\"\n", "a=\"#\n", "pw\""),
                 Arguments.of("a.properties", "a={secret}p{secret}w\n", "a=#\n", "p{secret}w"),
                 Arguments.of("a.yaml", "a: &pw \"{secret}pw\"\nb: *pw\n", "a: &pw \"#\"\nb: *pw\n", "pw"),
-                Arguments.of("a.toml", "[[db]]\np = '{secret}pw'\n", "[[db]]\np = \"#\"\n", "pw"),
+                Arguments.of("a.toml", "[[db]]\np = '{secret}pw'\n", "[[db]]\np = '#'\n", "pw"),
                 Arguments.of("a.toml", "db = {p = \"{secret}p\\\"w\"}\n", "db = {p = \"#\"}\n", "p\"w"),
                 Arguments.of("a.json", "{\"a\": \"\\u007bsecret}pw\"}", "{\"a\": \"#\"}", "pw"));
     }

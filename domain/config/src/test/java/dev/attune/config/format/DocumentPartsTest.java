@@ -82,8 +82,7 @@ final class DocumentPartsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"a.yaml|just a text", "a.yaml|size:5", "a.yaml|- a", "a.yaml|7", "a.json|7", "a.xml|<c>x</c>"})
+    @ValueSource(strings = {"a.yaml|port:8080", "a.yaml|port=8080", "a.yaml|port = 8080"})
     void textWithoutKeys_isRefusedAndReadWhenStored(String given) {
         String file = given.substring(0, given.indexOf('|'));
         Bytes text = Bytes.utf8(given.substring(file.length() + 1));

@@ -8,6 +8,8 @@ import dev.attune.centre.bulk.BulkFileService;
 import dev.attune.centre.changes.ChangeRoutes;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.changes.SecretRoutes;
+import dev.attune.centre.drafts.DraftRoutes;
+import dev.attune.centre.drafts.DraftService;
 import dev.attune.centre.events.EventRoutes;
 import dev.attune.centre.events.Notices;
 import dev.attune.centre.files.FileService;
@@ -22,6 +24,8 @@ import dev.attune.centre.instances.Instances;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.overview.OverviewRoutes;
 import dev.attune.centre.overview.OverviewService;
+import dev.attune.centre.promotion.PromotionRoutes;
+import dev.attune.centre.promotion.PromotionService;
 import dev.attune.centre.retention.ReleaseRetention;
 import dev.attune.centre.rollouts.ParticipantRoutes;
 import dev.attune.centre.rollouts.RolloutParts;
@@ -72,6 +76,8 @@ final class ServiceWiring {
         leader.every(3600, retention::run);
         ChangeService changes = new ChangeService(reads, writes, rollouts.service(), audit, clock);
         new ChangeRoutes(changes).mount(table);
+        new DraftRoutes(new DraftService(files, writes)).mount(table);
+        new PromotionRoutes(new PromotionService(files, settings, changes, writes, secrets, clock)).mount(table);
         leader.every(1, changes::releaseDue);
         OverviewService.Sources waiting = new OverviewService.Sources(
                 files, settings, changes, rollouts.rollouts(), fleet, tuning.proposals(), core.cluster()::status);

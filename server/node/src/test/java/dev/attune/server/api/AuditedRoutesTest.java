@@ -50,6 +50,7 @@ final class AuditedRoutesTest {
             Map.entry("promoteGrayRule", "gray.promote"),
             Map.entry("dropGrayRule", "gray.drop"),
             Map.entry("createChange", "change.create"),
+            Map.entry("promoteEnvironment", "change.create"),
             Map.entry("editChange", "change.edit"),
             Map.entry("submitChange", "change.submit"),
             Map.entry("approveChange", "change.approve"),
@@ -122,6 +123,8 @@ final class AuditedRoutesTest {
             "sendLogLines",
             "noteDeployment",
             "receiveAlerts",
+            "listDraftKeys",
+            "editDraft",
             "backtestPolicies",
             "checkImport",
             "checkFile");
@@ -174,6 +177,7 @@ final class AuditedRoutesTest {
         as.done("POST", "/api/v1/envs/prod/apps/orders/secrets/rotate", "");
         as.done("PUT", "/api/v1/envs/prod/apps/orders/signals/settings", "{\"keep\":[\"orders_total\"]}");
         as.done("DELETE", ORDERS + "app.yaml/releases/2", "");
+        as.done("POST", "/api/v1/envs/copy/promote", "{\"from\":\"prod\"}");
         as.done("PUT", ORDERS + "gone.yaml", "a: 1\n");
         as.done("DELETE", ORDERS + "gone.yaml", "");
         as.done("PUT", "/api/v1/envs/prod/settings", "{\"keepReleases\":1,\"keepDays\":0}");

@@ -35,6 +35,13 @@ import org.jspecify.annotations.Nullable;
 public final class FileJson {
     private FileJson() {}
 
+    /** Returns a content in Base64 if a JSON string cannot hold its bytes, and otherwise null. */
+    public static @Nullable String encodeUnlessUtf8(Bytes content) {
+        return Bytes.utf8(TextFile.shown(content)).equals(content)
+                ? null
+                : Base64.getEncoder().encodeToString(content.unsafeArray());
+    }
+
     public static FileLocation location(Coordinate file) {
         return new FileLocation(file.environment(), file.application(), file.cluster(), file.file());
     }

@@ -14,6 +14,8 @@ import dev.attune.api.files.FileResponse;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.api.files.ReleaseList;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.ValueType;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.http.ApiHeader;
@@ -28,6 +30,7 @@ import dev.attune.model.config.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Files over HTTP: put text, get, list, history, diff, roll back, delete. */
 public final class FileRoutes implements Routes {
@@ -37,6 +40,7 @@ public final class FileRoutes implements Routes {
     private static final int FILES_OF_PAGE_MAX = 5_000;
     private static final int PAGE = 20;
     private static final int LINE_LENGTH = 120;
+    private static final String PROFILE = "edits the document of this Spring profile";
     private static final String CONSISTENCY = "linearizable (default) or stale";
     private static final String MIN_REVISION = "oldest revision that will do";
 
@@ -67,12 +71,15 @@ public final class FileRoutes implements Routes {
                 .headers(ApiHeader.ETAG, ApiHeader.RELEASE, ApiHeader.RELEASE_KIND, ApiHeader.SHA256)
                 .summary("The text, or everything about it with Accept: application/json."));
         table.add(FileRequests.publishing(Route.put(FILE + "/keys/{key*}", Permission.PUBLISH, "setKey", this::setKey))
+                .query("type", "string, number, boolean, null, date or list; that of the old value when absent")
+                .query("profile", PROFILE)
                 .body(FileService.TEXT_BYTES_MAX)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts("text/plain")
                 .summary("Set one key to the body and release the text; order and comments stay."));
         table.add(FileRequests.publishing(
                         Route.delete(FILE + "/keys/{key*}", Permission.PUBLISH, "removeKey", this::removeKey))
+                .query("profile", PROFILE)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .summary("Remove one key and release the text."));
         table.add(FileRequests.withReason(Route.delete(FILE, Permission.PUBLISH, "deleteFile", this::delete))
@@ -152,8 +159,8 @@ public final class FileRoutes implements Routes {
     private CompletableFuture<Reply> setKey(Request request) {
         String value = Documents.decode(request.body());
         return FileRequests.edit(request, files)
-                .thenCompose(edit -> files.set(
-                        request.principal(), FileRequests.coordinate(request), request.path("key"), value, edit))
+                .thenCompose(edit -> files.editKey(
+                        request.principal(), FileRequests.coordinate(request), readKeyEdit(request, value), edit))
                 // Most values are one line. A long one may be a certificate whose lines were joined.
                 .thenApply(done -> published(
                         done,
@@ -161,10 +168,20 @@ public final class FileRoutes implements Routes {
                                 .filter(warning -> value.length() > LINE_LENGTH || value.contains("-----BEGIN"))));
     }
 
+    private static KeyEdit readKeyEdit(Request request, @Nullable String value) {
+        ValueType type = value == null
+                ? null
+                : request.query("type")
+                        .map(word -> FileRequests.checked(() -> ValueType.parse(word)))
+                        .orElse(null);
+        return new KeyEdit(
+                request.path("key"), value, type, request.query("profile").orElse(null));
+    }
+
     private CompletableFuture<Reply> removeKey(Request request) {
         return FileRequests.edit(request, files)
-                .thenCompose(edit -> files.set(
-                        request.principal(), FileRequests.coordinate(request), request.path("key"), null, edit))
+                .thenCompose(edit -> files.editKey(
+                        request.principal(), FileRequests.coordinate(request), readKeyEdit(request, null), edit))
                 .thenApply(FileRoutes::published);
     }
 

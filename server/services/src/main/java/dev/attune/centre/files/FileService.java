@@ -8,6 +8,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.SecretRead;
 import dev.attune.centre.secrets.SecretReadLog;
 import dev.attune.centre.secrets.Secrets;
+import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
@@ -98,8 +99,13 @@ public final class FileService {
     /** Sets one key, or removes it when {@code value} is null, and releases the text. Order and comments stay. */
     public CompletableFuture<PublishResult> set(
             Principal caller, Coordinate file, String key, @Nullable String value, Edit edit) {
+        return editKey(caller, file, new KeyEdit(key, value, null, null), edit);
+    }
+
+    /** Sets or removes one key, with a type or in a profile, and releases the text. */
+    public CompletableFuture<PublishResult> editKey(Principal caller, Coordinate file, KeyEdit key, Edit edit) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return writes.edit(file, key, value, writes.draft(caller, edit));
+        return writes.edit(file, key, writes.draft(caller, edit));
     }
 
     /**

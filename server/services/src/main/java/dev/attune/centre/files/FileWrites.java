@@ -10,7 +10,7 @@ import dev.attune.centre.policies.PolicyCache;
 import dev.attune.centre.policies.PolicyFiles;
 import dev.attune.centre.policies.PolicyTexts;
 import dev.attune.centre.secrets.Secrets;
-import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -152,7 +152,7 @@ public final class FileWrites {
     }
 
     /** For work on texts, which may take long. */
-    Executor workers() {
+    public Executor workers() {
         return workers;
     }
 
@@ -285,8 +285,10 @@ public final class FileWrites {
                 .thenApply(now -> {
                     Bytes text = now.release().text();
                     for (Map.Entry<String, String> each : keys.entrySet())
-                        text = SecretMarks.setKeepingSecret(
-                                Document.stored(file.file(), snapshot.format(), text), each.getKey(), each.getValue());
+                        text = SecretMarks.applyKeepingSecret(
+                                        Document.stored(file.file(), snapshot.format(), text),
+                                        KeyEdit.set(each.getKey(), each.getValue()))
+                                .bytes();
                     return parseAndEncrypt(file, snapshot.format(), text).bytes();
                 }));
     }
@@ -326,14 +328,13 @@ public final class FileWrites {
         return gate;
     }
 
-    /** Sets one key, or removes it when {@code value} is null, and releases the text. Order and comments stay. */
-    CompletableFuture<PublishResult> edit(Coordinate file, String key, @Nullable String value, Draft draft) {
+    /** Sets or removes one key and releases the text. Order and comments stay. */
+    CompletableFuture<PublishResult> edit(Coordinate file, KeyEdit edit, Draft draft) {
         return change(file, snapshot -> readRelease(snapshot, snapshot.present().stable())
                 .thenCompose(now -> {
                     Document old = Document.stored(
                             file.file(), snapshot.format(), now.release().text());
-                    Bytes text =
-                            value == null ? KeyEdits.remove(old, key) : SecretMarks.setKeepingSecret(old, key, value);
+                    Bytes text = SecretMarks.applyKeepingSecret(old, edit).bytes();
                     return publishPlan(snapshot, parseAndEncrypt(file, snapshot.format(), text), null, draft);
                 }));
     }

@@ -3,8 +3,10 @@ package dev.attune.centre.auth;
 import dev.attune.access.Permission;
 import dev.attune.access.Role;
 import dev.attune.access.Verb;
+import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.events.Notice;
 import dev.attune.api.notify.ChannelRequest;
+import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.audit.AuditLog;
@@ -15,6 +17,7 @@ import dev.attune.centre.cluster.ClusterOperations;
 import dev.attune.centre.cluster.ClusterService;
 import dev.attune.centre.cluster.Member;
 import dev.attune.centre.cluster.RestoreService;
+import dev.attune.centre.drafts.DraftService;
 import dev.attune.centre.events.Notices;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.files.FileService;
@@ -35,6 +38,8 @@ import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.centre.notify.NotificationService;
 import dev.attune.centre.notify.delivery.NotificationSender;
 import dev.attune.centre.overview.OverviewService;
+import dev.attune.centre.promotion.PromotionScope;
+import dev.attune.centre.promotion.PromotionService;
 import dev.attune.centre.retention.ReleaseRetention;
 import dev.attune.centre.rollouts.FileUpdate;
 import dev.attune.centre.rollouts.GuardCheck;
@@ -50,6 +55,7 @@ import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.timeline.TimelineService;
 import dev.attune.centre.transfer.EnvironmentExporter;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.Pointer;
@@ -136,6 +142,8 @@ final class ServicesTest {
                 TimelineService.class,
                 KeyService.class,
                 FileService.class,
+                DraftService.class,
+                PromotionService.class,
                 SettingsService.class,
                 SubscriptionService.class,
                 InstanceService.class,
@@ -169,6 +177,17 @@ final class ServicesTest {
         matrix.row("NotificationService.listDeliveries/2", admin, by -> service.listDeliveries(by, "prod"));
     }
 
+    private void promotions(FileService files, SettingsService settings, ChangeService changes, FileWrites writes) {
+        DraftRequest draft = new DraftRequest("a: 1", null, null, null);
+        matrix.row(
+                "DraftService.edit/3", Set.of(Verb.READ), by -> new DraftService(files, writes).edit(by, FILE, draft));
+        var service = new PromotionService(files, settings, changes, writes, Secrets.none(), Clock.systemUTC());
+        PromotionScope scope = new PromotionScope("staging", "prod", "orders", "", "");
+        matrix.row("PromotionService.compare/2", Set.of(Verb.READ), by -> service.compare(by, scope));
+        var request = new PromoteRequest("staging", "orders", null, null, null, null, null, null, null, null);
+        matrix.row("PromotionService.promote/3", Set.of(Verb.EDIT), by -> service.promote(by, "prod", request));
+    }
+
     private void describe() {
         Audit audit = new Audit(Clock.systemUTC());
         KeyspaceClient reads = new KeyspaceClient(store);
@@ -194,6 +213,7 @@ final class ServicesTest {
         fleet(fleet);
         ChangeService changes = new ChangeService(reads, writes, rollouts.service(), audit, Clock.systemUTC());
         changes(changes);
+        promotions(files, new SettingsService(reads, audit), changes, writes);
         OverviewService attention = new OverviewService(new OverviewService.Sources(
                 files,
                 new SettingsService(reads, audit),
@@ -265,6 +285,7 @@ final class ServicesTest {
         matrix.row("FileService.publish/4", release, by -> files.publish(by, FILE, TEXT, WHY));
         matrix.row("FileService.set/5", release, by -> files.set(by, FILE, "a", "2", WHY));
         matrix.row("FileService.rollback/4", Set.of(Verb.ROLLBACK), by -> files.rollback(by, FILE, 1, WHY));
+        matrix.row("FileService.editKey/4", release, by -> files.editKey(by, FILE, KeyEdit.set("a", "1"), WHY));
         matrix.row("FileService.delete/4", release, by -> files.delete(by, FILE, false, WHY));
         matrix.row("FileService.gray/5", release, by -> files.gray(by, FILE, RULE, TEXT, WHY));
         matrix.row("FileService.regray/4", release, by -> files.regray(by, FILE, RULE, WHY));

@@ -1,0 +1,21 @@
+package dev.attune.api.promotion;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.attune.api.rollouts.StartRolloutRequest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Copies differences from another environment. Only {@code from} is required. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record PromoteRequest(
+        @Nullable String from,
+        @Nullable String application,
+        @Nullable String cluster,
+        @Nullable String file,
+        @JsonPropertyDescription("Keys, parents of keys, or patterns with *. Needs a file.") @Nullable List<String> keys,
+        @JsonPropertyDescription("Also removes the keys that only the target has.") @Nullable Boolean prune,
+        @Nullable String message,
+        @JsonPropertyDescription("dry-run, draft or release (the default).") @Nullable String mode,
+        @JsonPropertyDescription("The digest of a dry run. The request fails if the plan has changed.") @Nullable String digest,
+        @JsonPropertyDescription("Releases by a rollout with this strategy. It names no files.") @Nullable StartRolloutRequest rollout) {}

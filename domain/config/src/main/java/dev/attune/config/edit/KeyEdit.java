@@ -1,0 +1,32 @@
+package dev.attune.config.edit;
+
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to set or remove one key.
+ *
+ * @param key a flattened key; the index {@code [+]} appends to a list
+ * @param value null to remove the key, or the map or list of that name
+ * @param type null to keep the type of the old value
+ * @param profile the {@link dev.attune.config.format.Part#scope scope} of the document to edit; null for the document that
+ *     gives the key to readers without a profile
+ */
+public record KeyEdit(String key, @Nullable String value, @Nullable ValueType type, @Nullable String profile) {
+    private static final int LENGTH_MAX = 1024;
+
+    public KeyEdit {
+        if (key.length() > LENGTH_MAX || (profile != null && profile.length() > LENGTH_MAX))
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT, "key, profile: too long (expected: <= " + LENGTH_MAX + " characters)");
+    }
+
+    public static KeyEdit set(String key, String value) {
+        return new KeyEdit(key, value, null, null);
+    }
+
+    public static KeyEdit remove(String key) {
+        return new KeyEdit(key, null, null, null);
+    }
+}

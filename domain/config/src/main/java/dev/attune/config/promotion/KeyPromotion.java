@@ -1,0 +1,219 @@
+package dev.attune.config.promotion;
+
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.edit.ValueType;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.Part;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.MergedKeys;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares two files key by key in each profile, and edits the target so that selected keys equal the source. */
+public final class KeyPromotion {
+    private final Document source;
+    private final @Nullable Document target;
+    private final Map<String, KeyOutline.Entry> sourceKeys;
+    private final Map<String, KeyOutline.Entry> targetKeys;
+    private final NavigableSet<String> sourceIds;
+    private final NavigableSet<String> targetIds;
+
+    /** @param target null if the file does not exist there */
+    public KeyPromotion(Document source, @Nullable Document target) {
+        this.source = source;
+        this.target = target;
+        sourceKeys = index(source);
+        targetKeys = target == null ? Map.of() : index(target);
+        sourceIds = new TreeSet<>(sourceKeys.keySet());
+        targetIds = new TreeSet<>(targetKeys.keySet());
+    }
+
+    /** Returns the keys by {@link #identify id}. Of the documents of one profile, later ones override earlier ones. */
+    private Map<String, KeyOutline.Entry> index(Document file) {
+        Map<String, MergedKeys> merged = new HashMap<>();
+        for (int i = file.documents().size() - 1; i >= 0; i--) {
+            Part part = file.documents().get(i);
+            merged.computeIfAbsent(part.scope(), scope -> new MergedKeys()).add(part.keys());
+        }
+        Map<String, KeyOutline.Entry> keys = new LinkedHashMap<>();
+        for (KeyOutline.Entry each : KeyOutline.of(file))
+            if (!Part.isCondition(each.key())
+                    && Objects.requireNonNull(merged.get(each.profile())).keys().containsKey(each.key()))
+                keys.put(identify(each.profile(), each.key()), each);
+        return keys;
+    }
+
+    /** Returns one name for a key in a profile. In XML, a single element is the first of a list. */
+    private String identify(String profile, String key) {
+        return profile + "\n" + (source.format() == Format.XML ? key.replace("[0]", "") : key);
+    }
+
+    /** Returns the differences in the order of the source. {@code compare} gets a source value and a target value. */
+    public List<KeyDifference> findDifferences(BiFunction<String, String, DifferenceKind> compare) {
+        List<KeyDifference> differences = new ArrayList<>();
+        sourceKeys.forEach((id, from) -> {
+            KeyOutline.Entry to = targetKeys.get(id);
+            DifferenceKind kind = to == null ? DifferenceKind.SOURCE_ONLY : compare.apply(from.value(), to.value());
+            if (to != null
+                    && kind == DifferenceKind.EQUAL
+                    && from.type() != to.type()
+                    && !SecretMarks.isSecret(to.value())) kind = DifferenceKind.DIFFERENT;
+            if (kind != DifferenceKind.EQUAL) differences.add(new KeyDifference(kind, from, to));
+        });
+        targetKeys.forEach((id, to) -> {
+            if (!sourceKeys.containsKey(id) && !(to.value().isEmpty() && hasWithin(sourceIds, id)))
+                differences.add(new KeyDifference(DifferenceKind.TARGET_ONLY, null, to));
+        });
+        return differences;
+    }
+
+    /** Returns whether a key belongs to a list that both files have. Such a list is promoted whole. */
+    public boolean isInSharedList(KeyDifference difference) {
+        if (source.format() == Format.XML) return false;
+        String id = identify(difference.profile(), difference.key());
+        for (int at = id.indexOf('['); at >= 0; at = id.indexOf('[', at + 1))
+            if (hasWithin(targetIds, id.substring(0, at) + "[0]") && hasWithin(sourceIds, id.substring(0, at)))
+                return true;
+        return false;
+    }
+
+    private static boolean hasWithin(NavigableSet<String> ids, String id) {
+        return ids.contains(id)
+                || Stream.of(".", "[", "@")
+                        .anyMatch(separator -> Objects.requireNonNullElse(ids.ceiling(id + separator), "")
+                                .startsWith(id + separator));
+    }
+
+    /**
+     * Returns the target with these differences resolved and all other keys unchanged. A new file is the source without
+     * the other keys. Encrypted values are copied as they are, and a value that replaces a secret gets a mark.
+     *
+     * @throws AttuneException {@code FAILED_PRECONDITION} with a key that cannot be promoted alone
+     */
+    public Document apply(List<KeyDifference> selected) {
+        Map<String, String> wanted = new HashMap<>();
+        targetKeys.forEach((id, entry) -> wanted.put(id, entry.value()));
+        List<KeyEdit> edits = new ArrayList<>();
+        List<KeyEdit> additions = new ArrayList<>();
+        for (KeyDifference each : selected) {
+            String id = identify(each.profile(), each.key());
+            KeyOutline.Entry from = each.source();
+            KeyOutline.Entry to = each.target();
+            if (from == null) {
+                wanted.remove(id);
+                continue;
+            }
+            boolean mark = to != null && SecretMarks.isSecret(to.value()) && !SecretMarks.isSecret(from.value());
+            String value = mark ? SecretSyntax.MARK + from.value() : from.value();
+            wanted.put(id, value);
+            (to == null ? additions : edits)
+                    .add(new KeyEdit(
+                            each.key(),
+                            mark ? value : from.literal(),
+                            mark ? ValueType.STRING : from.type(),
+                            each.profile()));
+        }
+        edits.addAll(listRemovals(target == null ? sourceKeys : targetKeys, new TreeSet<>(wanted.keySet())));
+        if (target != null) edits.addAll(additions);
+        Document start = target == null ? source : target;
+        try {
+            KeyEdits.requireAffordable(
+                    edits.size(), Math.max(start.bytes().size(), source.bytes().size()));
+            Document result = applyEdits(start, edits, wanted);
+            verify(index(result), wanted);
+            return result;
+        } catch (AttuneException e) {
+            // If no value of the target has to stay, the source itself is a correct result.
+            boolean sameAsSource = wanted.size() == sourceKeys.size()
+                    && sourceKeys.entrySet().stream()
+                            .allMatch(each -> each.getValue().value().equals(wanted.get(each.getKey())));
+            if (sameAsSource) return source;
+            throw e;
+        }
+    }
+
+    /** Removes from the end, so that indexes stay valid. An element without wanted keys is removed whole. */
+    private List<KeyEdit> listRemovals(Map<String, KeyOutline.Entry> present, NavigableSet<String> wanted) {
+        Set<KeyEdit> removals = new LinkedHashSet<>();
+        present.forEach((id, entry) -> {
+            if (wanted.contains(id)) return;
+            String key = entry.key();
+            int end = source.format() == Format.PROPERTIES ? key.length() : 1;
+            while (end < key.length()
+                    && !(isRemovableAt(key, end)
+                            && !hasWithin(wanted, identify(entry.profile(), key.substring(0, end))))) end++;
+            removals.add(new KeyEdit(key.substring(0, end), null, null, entry.profile()));
+        });
+        List<KeyEdit> reversed = new ArrayList<>(removals);
+        Collections.reverse(reversed);
+        return reversed;
+    }
+
+    /** Returns whether a list or an element ends here. Maps disappear with their last key. */
+    private boolean isRemovableAt(String key, int end) {
+        if (source.format() == Format.XML) return KeyPatterns.endsSegment(key, end);
+        return key.charAt(end) == '[' || (key.charAt(end - 1) == ']' && KeyPatterns.endsSegment(key, end));
+    }
+
+    /** An edit may be possible only after a later one, as that of an anchor after that of its alias. */
+    private Document applyEdits(Document start, List<KeyEdit> edits, Map<String, String> wanted) {
+        Document result = start;
+        List<KeyEdit> postponed = new ArrayList<>();
+        for (KeyEdit edit : edits)
+            try {
+                result = applyEdit(result, edit, wanted);
+            } catch (AttuneException e) {
+                postponed.add(edit);
+            }
+        for (KeyEdit edit : postponed) result = applyEdit(result, edit, wanted);
+        return result;
+    }
+
+    private Document applyEdit(Document file, KeyEdit edit, Map<String, String> wanted) {
+        String profile = Objects.requireNonNull(edit.profile());
+        // An alias that has followed its anchor stays an alias.
+        KeyOutline.Entry old = targetKeys.get(identify(profile, edit.key()));
+        String value = wanted.get(identify(profile, edit.key()));
+        if (value != null
+                && (old == null || !old.value().equals(value))
+                && KeyEdits.get(file, edit.key(), profile).equals(Optional.of(value))) return file;
+        return KeyEdits.apply(file, edit, (key, now) -> now.equals(wanted.get(identify(profile, key))));
+    }
+
+    private static void verify(Map<String, KeyOutline.Entry> actual, Map<String, String> wanted) {
+        NavigableSet<String> actualIds = new TreeSet<>(actual.keySet());
+        Set<String> all = new TreeSet<>(wanted.keySet());
+        all.addAll(actualIds);
+        for (String id : all) {
+            KeyOutline.Entry entry = actual.get(id);
+            String value = wanted.getOrDefault(id, "");
+            // An empty list or XML element has a key only while it has no children.
+            if (entry == null
+                    ? value.isEmpty() && hasWithin(actualIds, id)
+                    : entry.value().equals(value)) continue;
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "key: " + id.substring(id.indexOf('\n') + 1)
+                            + " would get a wrong value (expected: promote its whole list, or edit the file)");
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.attune.config.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.promotion.DifferenceKind;
+import dev.attune.config.promotion.KeyDifference;
+import dev.attune.config.promotion.KeyPromotion;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
+
+/** On random files, no edit is refused and only the intended bytes change. */
+final class EditPropertiesTest {
+    private static final long SEED = Long.getLong("attune.seed", 1);
+    private static final int TRIES = Integer.getInteger("attune.tries", 60);
+    private static final List<String> PIECES = List.of(
+            "a", "1", " ", ": ", "#", "'", "\"", "\\", "\n", "\r", "\t", "[", "]", "{", "}", ",", "<", "&", "*", "=",
+            "//", "---", "😀");
+
+    private final Random random = new Random(SEED);
+
+    @Test
+    void set_changesOnlyTheBytesOfTheValue() {
+        forEachFile((written, file) -> {
+            RandomFile.Value old = pick(written.values);
+            String value = old.number() ? "-123" : "word";
+
+            assertThat(KeyEdits.apply(file, KeyEdit.set(old.key(), value)).text())
+                    .isEqualTo(
+                            written.text.replace(old.start(), old.end(), value).toString());
+        });
+    }
+
+    @Test
+    void anyString_isReadBackAndStaysInItsPlace() {
+        forEachFile((written, file) -> {
+            RandomFile.Value old = pick(written.values);
+            String value = (pick(PIECES) + pick(PIECES) + pick(PIECES) + pick(PIECES)).strip();
+            Document result = KeyEdits.apply(file, new KeyEdit(old.key(), value, ValueType.STRING, null));
+
+            assertThat(result.keys()).containsEntry(old.key(), value).hasSize(written.values.size());
+            assertThat(result.text())
+                    .startsWith(file.text().substring(0, old.start() - 1))
+                    .endsWith(file.text()
+                            .substring(Math.min(old.end() + 1, file.text().length())));
+        });
+    }
+
+    @Test
+    void newKeyOrElement_onlyInsertsBytes() {
+        forEachFile((written, file) -> {
+            String key = written.lists.isEmpty() || random.nextBoolean()
+                    ? Splice.join(pick(written.maps), "n.m")
+                    : pick(written.lists) + pick(List.of("[+]", "[+].n"));
+            Document result = KeyEdits.apply(file, KeyEdit.set(key, "added"));
+
+            assertThat(result.keys())
+                    .containsAllEntriesOf(file.keys())
+                    .containsValue("added")
+                    .hasSize(written.values.size() + 1);
+            assertThat(result.text()).containsSubsequence(file.text().split("", 0));
+        });
+    }
+
+    @Test
+    void removal_keepsAllOtherValuesAndCommentLines() {
+        forEachFile((written, file) -> {
+            int index = random.nextInt(written.values.size());
+            Document result = KeyEdits.apply(
+                    file, KeyEdit.remove(written.values.get(index).key()));
+            List<String> others = new ArrayList<>(file.values());
+            others.remove(index);
+
+            assertThat(result.values().stream().filter(value -> !value.isEmpty()))
+                    .containsExactlyElementsOf(others);
+            assertThat(written.commentLines).allMatch(result.text()::contains);
+            // An emptied map or list is the only thing that a removal writes.
+            assertThat(file.text())
+                    .containsSubsequence(
+                            result.text().replaceAll(" ?(\\[]|\\{})", "").split("", 0));
+        });
+    }
+
+    @Test
+    void promotion_givesTheSelectedKeysTheirSourceValuesAndKeepsTheOthers() {
+        forEachFile((written, target) -> {
+            for (int i = written.values.size() - 1; i >= 0; i--)
+                written.text.insert(written.values.get(i).end() - 1, '7');
+            Document source = target.withContent(Bytes.utf8(written.text.toString()));
+            KeyPromotion promotion = new KeyPromotion(source, target);
+            List<KeyDifference> selected = new ArrayList<>(promotion.findDifferences(EditPropertiesTest::compare));
+            StringBuilder expected = new StringBuilder(target.text());
+            for (int i = written.values.size() - 1; i >= 0; i--)
+                if (random.nextBoolean()) selected.remove(i);
+                else expected.insert(written.values.get(i).end() - 1, '7');
+
+            assertThat(promotion.apply(selected).text()).isEqualTo(expected.toString());
+        });
+    }
+
+    @Test
+    void promotionBetweenUnrelatedFiles_leavesNoDifference() {
+        forEachFile((written, target) -> {
+            Document source = target.withContent(Bytes.utf8(new RandomFile(random, target.format()).text.toString()));
+            KeyPromotion promotion = new KeyPromotion(source, target);
+
+            assertThat(promotion
+                            .apply(promotion.findDifferences(EditPropertiesTest::compare))
+                            .keys())
+                    .isEqualTo(source.keys());
+        });
+    }
+
+    private static DifferenceKind compare(String source, String target) {
+        return source.equals(target) ? DifferenceKind.EQUAL : DifferenceKind.DIFFERENT;
+    }
+
+    @Test
+    void damagedFile_isEditedOrRefusedButNeverCrashesTheEditor() {
+        forEachFile((written, file) -> {
+            for (int i = 0; i < 8; i++) {
+                String text =
+                        Splice.insert(file.text(), random.nextInt(file.text().length()), pick(PIECES));
+                String key = pick(written.values).key();
+                try {
+                    Document damaged = file.withContent(Bytes.utf8(text));
+                    assertThat(KeyOutline.of(damaged)).hasSameSizeAs(damaged.values());
+                    assertThat(KeyEdits.apply(damaged, KeyEdit.set(key, "x")).values())
+                            .contains("x");
+                    KeyEdits.apply(damaged, KeyEdit.remove(key));
+                } catch (AttuneException refused) {
+                    assertThat(refused.code()).isNotEqualTo(ErrorCode.INTERNAL);
+                } catch (RuntimeException e) {
+                    throw new AssertionError(key + " in " + text, e);
+                }
+            }
+        });
+    }
+
+    private void forEachFile(BiConsumer<RandomFile, Document> check) {
+        for (Format format : Format.values())
+            for (int i = 0; format.hasKeys() && i < TRIES; i++) {
+                RandomFile written = new RandomFile(random, format);
+                String text = written.text.toString();
+                try {
+                    check.accept(written, Document.read("file", format, Bytes.utf8(text)));
+                } catch (RuntimeException | AssertionError e) {
+                    throw new AssertionError("seed " + SEED + ", " + e + ", in\n" + text, e);
+                }
+            }
+    }
+
+    private <T> T pick(List<T> items) {
+        return items.get(random.nextInt(items.size()));
+    }
+}

@@ -1,0 +1,52 @@
+package dev.attune.centre.drafts;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Verb;
+import dev.attune.api.drafts.DraftRequest;
+import dev.attune.api.drafts.DraftResponse;
+import dev.attune.centre.files.FileRequests;
+import dev.attune.http.Reply;
+import dev.attune.http.Request;
+import dev.attune.http.Route;
+import dev.attune.http.RouteTable;
+import dev.attune.http.Routes;
+import java.util.concurrent.CompletableFuture;
+
+/** The REST routes of {@link DraftService}. */
+public final class DraftRoutes implements Routes {
+    private final DraftService drafts;
+
+    public DraftRoutes(DraftService drafts) {
+        this.drafts = drafts;
+    }
+
+    @Override
+    public void mount(RouteTable table) {
+        table.add(createRoute("keys", "listDraftKeys", false)
+                .summary("Lists the keys of a content with their values, types, comments and positions."));
+        table.add(createRoute("edit", "editDraft", true)
+                .summary("Sets or removes keys in a content and returns the result. Releases nothing."));
+    }
+
+    private Route createRoute(String path, String operation, boolean edits) {
+        return Route.post(
+                        FileRequests.FILE + "/draft/" + path,
+                        Permission.READ,
+                        operation,
+                        request -> handle(request, edits))
+                .query("cluster", "cluster of the file; default when absent")
+                .body(Route.BODY_BYTES_CAP)
+                .needs(Verb.READ)
+                .accepts(DraftRequest.class)
+                .returns(200, DraftResponse.class);
+    }
+
+    private CompletableFuture<Reply> handle(Request request, boolean edits) {
+        DraftRequest body = request.json(DraftRequest.class);
+        if (edits != (body.edits() != null))
+            throw FileRequests.invalid(
+                    edits ? "edits: missing" : "edits: not accepted here (expected: the route draft/edit)");
+        return drafts.edit(request.principal(), FileRequests.coordinate(request), body)
+                .thenApply(result -> Reply.json(200, result));
+    }
+}

@@ -1,0 +1,130 @@
+package dev.attune.centre.drafts;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
+import dev.attune.api.drafts.DraftRequest;
+import dev.attune.api.drafts.DraftResponse;
+import dev.attune.centre.files.FileJson;
+import dev.attune.centre.files.FileRequests;
+import dev.attune.centre.files.FileService;
+import dev.attune.centre.files.FileWrites;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.edit.ValueType;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.release.FilePlanner;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Applies edits to a caller's content and lists its keys. It never decrypts a secret. Thread-safe; never blocks. */
+public final class DraftService {
+    private static final int EDITS_MAX = 100;
+    private static final FilePlanner LIMITS = new FilePlanner(FileService.TEXT_BYTES_MAX);
+
+    private final FileService files;
+    private final FileWrites writes;
+
+    public DraftService(FileService files, FileWrites writes) {
+        this.files = files;
+        this.writes = writes;
+    }
+
+    /** Completes with the keys after the edits, and with the new content if the request has edits. */
+    public CompletableFuture<DraftResponse> edit(Principal caller, Coordinate file, DraftRequest request) {
+        caller.require(file, Verb.READ);
+        List<KeyEdit> edits = FileRequests.checked(() -> ApiValues.orEmpty(request.edits()).stream()
+                .map(DraftService::toEdit)
+                .toList());
+        if (edits.size() > EDITS_MAX)
+            throw FileRequests.invalid("edits: " + edits.size() + " (expected: <= " + EDITS_MAX + ")");
+        String word = request.format();
+        CompletableFuture<Format> format = word == null
+                ? writes.readFormat(file)
+                : CompletableFuture.completedFuture(
+                        FileRequests.checked(() -> Format.parse(word)).requireAllowedFor(file.file()));
+        return readContent(caller, file, request)
+                .thenCombineAsync(
+                        format,
+                        (content, known) -> {
+                            LIMITS.requireSize(content);
+                            KeyEdits.requireAffordable(
+                                    edits.size(),
+                                    content.size()
+                                            + edits.stream()
+                                                    .mapToLong(each -> ApiValues.orEmpty(each.value())
+                                                            .length())
+                                                    .sum());
+                            // A content that starts with the mark is encrypted as a whole at its release.
+                            Document document = Document.read(
+                                    file.file(),
+                                    content.toUtf8().startsWith(SecretSyntax.MARK) ? Format.TEXT : known,
+                                    content);
+                            for (KeyEdit each : edits) {
+                                document = SecretMarks.applyKeepingSecret(document, each);
+                                LIMITS.requireSize(document.bytes());
+                            }
+                            List<DraftResponse.Key> keys = KeyOutline.of(document).stream()
+                                    .map(DraftService::toKey)
+                                    .toList();
+                            return request.edits() == null
+                                    ? new DraftResponse(known.word(), null, null, keys)
+                                    : new DraftResponse(
+                                            known.word(),
+                                            TextFile.shown(document.bytes()),
+                                            FileJson.encodeUnlessUtf8(document.bytes()),
+                                            keys);
+                        },
+                        writes.workers());
+    }
+
+    private CompletableFuture<Bytes> readContent(Principal caller, Coordinate file, DraftRequest request) {
+        String text = request.text();
+        String base64 = request.base64();
+        if (text != null && base64 != null) throw FileRequests.invalid("text, base64: both (expected: one of them)");
+        if (text != null) return CompletableFuture.completedFuture(Bytes.utf8(text));
+        if (base64 != null)
+            return CompletableFuture.completedFuture(
+                    FileRequests.checked(() -> Bytes.wrap(Base64.getDecoder().decode(base64))));
+        return files.read(caller, file, ReadLevel.LINEARIZABLE)
+                .thenApply(view -> view.release().text());
+    }
+
+    private static KeyEdit toEdit(DraftRequest.@Nullable Edit edit) {
+        if (edit == null
+                || ApiValues.orEmpty(edit.key()).isEmpty()
+                || Boolean.TRUE.equals(edit.remove()) == (edit.value() != null))
+            throw new IllegalArgumentException("edits: incomplete (expected: a key, and either a value or remove)");
+        String type = edit.type();
+        return new KeyEdit(
+                ApiValues.orEmpty(edit.key()),
+                edit.value(),
+                type == null ? null : ValueType.parse(type),
+                edit.profile());
+    }
+
+    private static DraftResponse.Key toKey(KeyOutline.Entry entry) {
+        boolean secret = SecretMarks.isSecret(entry.value());
+        return new DraftResponse.Key(
+                entry.key(),
+                secret ? SecretSyntax.MASK : entry.value(),
+                entry.type().word(),
+                secret,
+                entry.comment(),
+                entry.profile(),
+                entry.start().line(),
+                entry.start().column(),
+                entry.end().line(),
+                entry.end().column());
+    }
+}

@@ -36,6 +36,10 @@ final class Leases {
         this.hash = hash;
     }
 
+    int count() {
+        return byId.size();
+    }
+
     boolean exists(long id) {
         return byId.containsKey(id);
     }

@@ -1,5 +1,7 @@
 package dev.attune.store;
 
+import static dev.attune.store.RequestIndex.NONE;
+
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.RequestId;
@@ -7,9 +9,7 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * as answered is refused from then on. The table holds a bounded number of entries and of result bytes: the oldest
  * entries go first, and the oldest results are forgotten before their entries. All of it depends only on the commands
  * applied, in their order.
+ *
+ * <p>The records are part of the state hash, so all versions must retain the same ones. They are in the {@link RevisionStore}, and only
+ * their index is in memory.
  */
 final class RequestTable {
     /** Larger results are not kept, in bytes. */
@@ -29,121 +32,115 @@ final class RequestTable {
 
     private static final long SPACE = -2;
 
-    private final Map<Long, Client> clients = new HashMap<>();
-    // By order of arrival; the first is the oldest.
-    private final TreeMap<Long, Entry> byOrder = new TreeMap<>();
-    // Those of byOrder whose result is kept.
-    private final TreeMap<Long, Entry> withResult = new TreeMap<>();
+    private static final long UNFLUSHED_BYTES_MAX = 1 << 20;
+
+    private final RequestIndex index = new RequestIndex();
+    private final BitSet withResult = new BitSet();
     private final SlotRecords slots = new SlotRecords(FIRST_SUB);
+    private final RevisionStore revisions;
     private final HashSum hash;
     private final int entriesMax;
     private final long resultBytesMax;
+    // No older entry has a result.
+    private int nextToForget = NONE;
     private long nextOrder;
     private long resultBytes;
+    private long unflushedBytes;
 
-    RequestTable(HashSum hash, int entriesMax, long resultBytesMax) {
+    RequestTable(RevisionStore revisions, HashSum hash, int entriesMax, long resultBytesMax) {
+        this.revisions = revisions;
         this.hash = hash;
         this.entriesMax = entriesMax;
         this.resultBytesMax = resultBytesMax;
     }
 
-    /** The encoded answer to a request that was applied before, or null for a new one. */
+    /** Returns the encoded response to a request that was applied before, or null for a new one. */
     byte @Nullable [] answered(RequestId id, long revision) {
-        Client client = clients.get(id.clientId());
-        if (client == null) return null;
-        Entry entry = client.entries.get(id.sequence());
-        if (entry != null) {
-            byte[] result = entry.result();
-            return result != null ? result : alreadyApplied(entry.revision);
-        }
-        return id.sequence() < client.floor ? alreadyApplied(revision) : null;
+        int slot = index.findFrom(id.clientId(), id.sequence());
+        if (slot == NONE || index.sequence(slot) != id.sequence())
+            return id.sequence() < index.floor(id.clientId()) ? alreadyApplied(revision) : null;
+        Entry entry = Entry.decode(read(slot));
+        return entry.result != null ? entry.result.unsafeArray() : alreadyApplied(entry.revision);
     }
 
-    /** Remembers the first answer to {@code id}. */
+    /** Stores the first response to {@code id}. */
     void remember(RequestId id, long revision, byte @Nullable [] result) {
-        Client client = clients.computeIfAbsent(id.clientId(), Client::new);
-        client.floor = Math.max(client.floor, id.completedBelow());
-        while (!client.entries.isEmpty() && client.entries.firstKey() < client.floor)
-            drop(client.entries.firstEntry().getValue());
-        Entry entry = new Entry(client, id.sequence(), client.floor, nextOrder++, revision);
-        entry.encode(result != null && result.length <= RESULT_BYTES_MAX ? result : null);
-        entry.slot = slots.add(entry.record);
-        insert(entry);
-        while (byOrder.size() > entriesMax) {
-            Client owner = byOrder.firstEntry().getValue().client;
-            drop(byOrder.firstEntry().getValue());
-            if (owner.entries.isEmpty()) clients.remove(owner.id);
-        }
-        while (resultBytes > resultBytesMax)
-            forgetResult(withResult.firstEntry().getValue());
+        long client = id.clientId();
+        long floor = Math.max(index.floor(client), id.completedBelow());
+        for (int first = index.findFrom(client, 0);
+                first != NONE && index.sequence(first) < floor;
+                first = index.findFrom(client, 0)) drop(first);
+        Bytes retained = result != null && result.length <= RESULT_BYTES_MAX ? Bytes.wrap(result) : null;
+        byte[] record = new Entry(client, id.sequence(), floor, nextOrder++, revision, retained).encode();
+        int slot = slots.add(record);
+        index.add(slot, client, id.sequence(), floor);
+        account(slot, record, retained != null);
+        if (nextToForget == NONE) nextToForget = slot;
+        while (index.size() > entriesMax) drop(index.oldest());
+        while (resultBytes > resultBytesMax) forgetOldestResult();
+        unflushedBytes += record.length;
+        if (unflushedBytes > UNFLUSHED_BYTES_MAX) flush();
     }
 
-    int size() {
-        return byOrder.size();
+    long heapBytes() {
+        return index.heapBytes();
     }
 
+    /** Indexes a stored record. {@link #finishLoading} follows the last. */
     void load(int sub, Bytes stored) {
         byte[] record = SealedRecord.check(stored, 0, FIRST_SUB);
-        try {
-            Decoder in = new Decoder(record, 0, record.length - SealedRecord.SEAL_BYTES);
-            Client client = clients.computeIfAbsent(in.fixed64(), Client::new);
-            Entry entry = new Entry(client, in.varint(), in.varint(), in.varint(), in.varint());
-            boolean kept = in.bool();
-            entry.record = record;
-            entry.resultOffset = kept ? record.length - SealedRecord.SEAL_BYTES - in.remaining() : -1;
-            entry.slot = slots.found(sub);
-            insert(entry);
-            client.floor = Math.max(client.floor, entry.floor);
-            nextOrder = Math.max(nextOrder, entry.order + 1);
-        } catch (MalformedException e) {
-            throw new DamagedStateException("request record " + sub + ": malformed", e);
-        }
+        Entry entry = Entry.decode(record);
+        int slot = slots.found(sub);
+        index.load(slot, entry.client, entry.sequence, entry.floor, entry.order);
+        account(slot, record, entry.result != null);
+        nextOrder = Math.max(nextOrder, entry.order + 1);
     }
 
-    void flush(RevisionStore revisions) {
+    void finishLoading() {
+        index.finishLoading();
+        nextToForget = index.oldest();
+    }
+
+    void flush() {
         slots.flush(revisions);
+        unflushedBytes = 0;
     }
 
-    void clear() {
-        clients.clear();
-        byOrder.clear();
-        withResult.clear();
-        slots.clear();
-        nextOrder = 0;
-        resultBytes = 0;
+    /** The seal of a request record does not cover its slot, so this compares the record with the index. */
+    private byte[] read(int slot) {
+        byte[] record = SealedRecord.check(slots.read(slot, revisions), 0, FIRST_SUB);
+        Decoder in = new Decoder(record);
+        if (in.fixed64() != index.client(slot) || in.varint() != index.sequence(slot))
+            throw SealedRecord.damaged(0, FIRST_SUB + slot);
+        return record;
     }
 
-    private void insert(Entry entry) {
-        entry.client.entries.put(entry.sequence, entry);
-        byOrder.put(entry.order, entry);
-        account(entry);
+    private void drop(int slot) {
+        discount(slot, read(slot));
+        if (nextToForget == slot) nextToForget = index.newer(slot);
+        index.remove(slot);
+        slots.remove(slot);
     }
 
-    private void drop(Entry entry) {
-        entry.client.entries.remove(entry.sequence);
-        byOrder.remove(entry.order);
-        discount(entry);
-        slots.remove(entry.slot);
+    /** The entry stays, and shows that the request was applied. */
+    private void forgetOldestResult() {
+        while (!withResult.get(nextToForget)) nextToForget = index.newer(nextToForget);
+        byte[] record = read(nextToForget);
+        discount(nextToForget, record);
+        byte[] shorter = Entry.decode(record).withoutResult().encode();
+        slots.set(nextToForget, shorter);
+        account(nextToForget, shorter, false);
     }
 
-    /** The mark that the request was applied stays. */
-    private void forgetResult(Entry entry) {
-        discount(entry);
-        entry.encode(null);
-        slots.set(entry.slot, entry.record);
-        account(entry);
+    private void account(int slot, byte[] record, boolean hasResult) {
+        hash.add(SPACE, index.client(slot), record, record.length);
+        withResult.set(slot, hasResult);
+        if (hasResult) resultBytes += record.length;
     }
 
-    private void account(Entry entry) {
-        hash.add(SPACE, entry.client.id, entry.record, entry.record.length);
-        if (entry.resultOffset < 0) return;
-        withResult.put(entry.order, entry);
-        resultBytes += entry.record.length;
-    }
-
-    private void discount(Entry entry) {
-        hash.subtract(SPACE, entry.client.id, entry.record, entry.record.length);
-        if (withResult.remove(entry.order) != null) resultBytes -= entry.record.length;
+    private void discount(int slot, byte[] record) {
+        hash.subtract(SPACE, index.client(slot), record, record.length);
+        if (withResult.get(slot)) resultBytes -= record.length;
     }
 
     private static byte[] alreadyApplied(long revision) {
@@ -152,58 +149,43 @@ final class RequestTable {
     }
 
     /**
-     * One client's requests by sequence.
+     * One applied request.
      *
-     * <p>Invariant: {@code floor} is that of its newest entry, which is the last of its entries to go; so it survives a
-     * restart without a record of its own.
+     * @param floor the client had the responses to all lower sequences. A client's newest entry is the last to be dropped, so the floor
+     *     survives a restart without a record of its own
+     * @param result null if it is not retained
      */
-    private static final class Client {
-        private final long id;
-        private final TreeMap<Long, Entry> entries = new TreeMap<>();
-        private long floor;
-
-        Client(long id) {
-            this.id = id;
-        }
-    }
-
-    /** One applied request. */
-    private static final class Entry {
-        private final Client client;
-        private final long sequence;
-        private final long floor;
-        private final long order;
-        private final long revision;
-        private int slot;
-        private byte[] record = new byte[0];
-        // Where the result begins in the record; -1 when it is not kept.
-        private int resultOffset = -1;
-
-        Entry(Client client, long sequence, long floor, long order, long revision) {
-            this.client = client;
-            this.sequence = sequence;
-            this.floor = floor;
-            this.order = order;
-            this.revision = revision;
+    private record Entry(long client, long sequence, long floor, long order, long revision, @Nullable Bytes result) {
+        static Entry decode(byte[] record) {
+            int end = record.length - SealedRecord.SEAL_BYTES;
+            try {
+                Decoder in = new Decoder(record, 0, end);
+                return new Entry(
+                        in.fixed64(),
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.bool() ? Bytes.wrap(Arrays.copyOfRange(record, end - in.remaining(), end)) : null);
+            } catch (MalformedException e) {
+                throw new DamagedStateException("request record: malformed", e);
+            }
         }
 
-        void encode(byte @Nullable [] result) {
-            Encoder out = new Encoder(48 + (result == null ? 0 : result.length));
-            out.fixed64(client.id)
+        Entry withoutResult() {
+            return new Entry(client, sequence, floor, order, revision, null);
+        }
+
+        byte[] encode() {
+            Encoder out = new Encoder(48 + (result == null ? 0 : result.size()));
+            out.fixed64(client)
                     .varint(sequence)
                     .varint(floor)
                     .varint(order)
                     .varint(revision)
                     .bool(result != null);
-            resultOffset = result == null ? -1 : out.size();
-            if (result != null) out.raw(result, 0, result.length);
-            record = SealedRecord.seal(out.fixed32(0).toArray(), 0, FIRST_SUB);
-        }
-
-        byte @Nullable [] result() {
-            return resultOffset < 0
-                    ? null
-                    : Arrays.copyOfRange(record, resultOffset, record.length - SealedRecord.SEAL_BYTES);
+            if (result != null) out.raw(result.unsafeArray(), 0, result.size());
+            return SealedRecord.seal(out.fixed32(0).toArray(), 0, FIRST_SUB);
         }
     }
 }

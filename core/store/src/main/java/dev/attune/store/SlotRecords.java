@@ -34,6 +34,14 @@ final class SlotRecords {
         dirty.put(slot, Bytes.wrap(record));
     }
 
+    /** Returns the record in a slot that is in use. */
+    Bytes read(int slot, RevisionStore revisions) {
+        Bytes record = dirty.get(slot);
+        if (record == null) record = revisions.get(0, firstSub + slot);
+        if (record == null) throw SealedRecord.damaged(0, firstSub + slot);
+        return record;
+    }
+
     void remove(int slot) {
         used.clear(slot);
         lowestFree = Math.min(lowestFree, slot);

@@ -49,7 +49,8 @@ final class SnapshotReader {
             checked.add(frame);
             bytes += frame.record().size() + 64L;
         }
-        if (end != null) verify(state);
+        boolean verified = end != null;
+        if (verified) verify(state);
         boolean complete = false;
         replacing.run();
         revisions.clear();
@@ -62,7 +63,7 @@ final class SnapshotReader {
                 state.load(frame.revision(), frame.sub(), frame.record());
                 revisions.put(frame.revision(), frame.sub(), frame.record());
             }
-            verify(state);
+            if (!verified) verify(state);
             complete = true;
         } finally {
             if (!complete) revisions.clear();
@@ -72,7 +73,7 @@ final class SnapshotReader {
     }
 
     private void verify(StoreState state) {
-        state.verify();
+        state.finishLoading();
         if (!state.hash().equals(end))
             throw new DamagedStateException("state hash: " + state.hash() + " (expected: " + end + ", as at the end)");
     }

@@ -52,7 +52,7 @@ public final class Store implements AutoCloseable {
             state.load(revision, sub, record);
             return true;
         });
-        state.verify();
+        state.finishLoading();
         return new Store(revisions, options, state);
     }
 
@@ -96,6 +96,11 @@ public final class Store implements AutoCloseable {
         return state.versions().indexBytes();
     }
 
+    /** Returns about how much of the heap the index of request ids takes. */
+    public long requestIndexBytes() {
+        return state.requests().heapBytes();
+    }
+
     /** Whether the key has retained history, so that a change of it adds no key to the index. */
     public boolean isIndexed(Bytes key) {
         return state.versions().history(key) != null;
@@ -109,6 +114,10 @@ public final class Store implements AutoCloseable {
     /** The leases as of now, by id. */
     public Collection<Lease> leases() {
         return state.leases().all();
+    }
+
+    public int leaseCount() {
+        return state.leases().count();
     }
 
     /** The lease, unless there is none. */
@@ -170,14 +179,14 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Returns how much a mutation would return or copy if it were applied now. Returns more than {@link #RESULT_BYTES_MAX}, without
+     * Returns how much a mutation would return or copy if it were applied now. Returns more than {@code bytesMax}, without
      * reading further, if it exceeds that limit.
      */
-    public long measure(Command.Mutate mutate) {
+    public long measure(Command.Mutate mutate, long bytesMax) {
         if (state.answered(mutate) != null) return 0;
-        ResultMeter meter = ResultMeter.upTo(RESULT_BYTES_MAX);
+        ResultMeter meter = ResultMeter.upTo(bytesMax);
         state.evaluator().measure(mutate.operation(), meter);
-        return meter.exceeded() ? RESULT_BYTES_MAX + 1 : meter.bytes();
+        return meter.exceeded() ? bytesMax + 1 : meter.bytes();
     }
 
     /** Ends a batch: its changes and the applied index are in the {@link RevisionStore} together or not at all. */

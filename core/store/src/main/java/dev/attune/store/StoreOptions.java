@@ -8,8 +8,10 @@ package dev.attune.store;
  * @param requestResultBytesMax how many bytes of their results are kept; the oldest are forgotten first
  */
 public record StoreOptions(long recentBytesMax, int requestsMax, long requestResultBytesMax) {
-    /** 8 MiB of recent history, 1 000 000 requests, 64 MiB of results. */
-    public static final StoreOptions DEFAULT = new StoreOptions(8L << 20, 1_000_000, 64L << 20);
+    /** The default size of the recent history. */
+    public static final int RECENT_BYTES = 8 << 20;
+
+    public static final StoreOptions DEFAULT = withRecentBytes(RECENT_BYTES);
 
     public StoreOptions {
         if (recentBytesMax < 0)
@@ -17,5 +19,10 @@ public record StoreOptions(long recentBytesMax, int requestsMax, long requestRes
         if (requestsMax < 1) throw new IllegalArgumentException("requestsMax: " + requestsMax + " (expected: >= 1)");
         if (requestResultBytesMax < 0)
             throw new IllegalArgumentException("requestResultBytesMax: " + requestResultBytesMax + " (expected: >= 0)");
+    }
+
+    /** Returns the options of a node. Every version retains 1,000,000 requests and 64 MiB of their results. */
+    public static StoreOptions withRecentBytes(long recentBytesMax) {
+        return new StoreOptions(recentBytesMax, 1_000_000, 64L << 20);
     }
 }

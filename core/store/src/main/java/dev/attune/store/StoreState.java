@@ -24,9 +24,13 @@ final class StoreState {
 
     StoreState(RevisionStore revisions, StoreOptions options) {
         recent = new RecentRevisions(options.recentBytesMax());
-        requests = new RequestTable(hash, options.requestsMax(), options.requestResultBytesMax());
+        requests = new RequestTable(revisions, hash, options.requestsMax(), options.requestResultBytesMax());
         versions = new Versions(revisions, leases, recent, hash);
         evaluator = new Evaluator(versions, leases);
+    }
+
+    RequestTable requests() {
+        return requests;
     }
 
     Leases leases() {
@@ -84,7 +88,7 @@ final class StoreState {
     /** Writes what is not a change of a key; the caller commits. */
     void flush(RevisionStore revisions) {
         leases.flush(revisions);
-        requests.flush(revisions);
+        requests.flush();
         StateHash now = hash();
         byte[] meta = new Encoder(64)
                 .varint(FORMAT)
@@ -123,11 +127,12 @@ final class StoreState {
         }
     }
 
-    /** Ends a load: what was found must be what was recorded. */
-    void verify() {
+    /** Ends a load, once: what was found must be what was recorded. */
+    void finishLoading() {
         StateHash found = hash();
         if (recorded != null && !found.equals(recorded))
             throw new DamagedStateException("state hash: " + found + " (expected: " + recorded + ", as recorded)");
+        requests.finishLoading();
     }
 
     /** One branch per command kind. */

@@ -82,8 +82,9 @@ class LargeResultTest {
                 new Operation.Delete(BLOBS, true),
                 new Operation.Txn(List.of(), copies, List.of()),
                 new Operation.Txn(List.of(), reads, List.of())))
-            assertThat(store.measure(new Command.Mutate(null, each))).isGreaterThan(Store.RESULT_BYTES_MAX);
-        assertThat(store.measure(new Command.Mutate(null, new Operation.Delete(BLOBS, false))))
+            assertThat(store.measure(new Command.Mutate(null, each), Store.RESULT_BYTES_MAX))
+                    .isGreaterThan(Store.RESULT_BYTES_MAX);
+        assertThat(store.measure(new Command.Mutate(null, new Operation.Delete(BLOBS, false)), Store.RESULT_BYTES_MAX))
                 .isZero();
     }
 

@@ -1,5 +1,6 @@
 package dev.attune.transport;
 
+import dev.attune.consensus.BufferSizes;
 import dev.attune.consensus.MemberId;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -29,9 +30,9 @@ public record PeerOptions(
                     "queueBytesMax: " + queueBytesMax + " (expected: >= frameBytesMax " + frameBytesMax + ")");
     }
 
-    /** Without TLS, frames up to 9 MiB and 64 MiB waiting for each peer. */
+    /** Without TLS, frames up to 9 MiB and up to 64 MiB waiting for each peer. */
     public static PeerOptions of(MemberId self, String clusterId, InetSocketAddress listen) {
-        return new PeerOptions(self, clusterId, listen, Optional.empty(), 9 << 20, 64L << 20);
+        return new PeerOptions(self, clusterId, listen, Optional.empty(), 9 << 20, BufferSizes.scaleToHeap(64 << 20));
     }
 
     public PeerOptions withTls(PeerTls newTls) {

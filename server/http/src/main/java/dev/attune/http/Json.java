@@ -86,6 +86,11 @@ public final class Json {
         return read(json, JsonNode.class);
     }
 
+    /** Returns the value as compact UTF-8, in slices that are encoded on demand. */
+    static JsonSlices writeInSlices(Object value) {
+        return new JsonSlices(MAPPER, value);
+    }
+
     private static AttuneException malformed(JsonProcessingException e) {
         // The parser's own message quotes the input; only the place is told.
         var at = e.getLocation();

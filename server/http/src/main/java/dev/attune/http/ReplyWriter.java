@@ -100,7 +100,7 @@ final class ReplyWriter {
     private SseStream open(HttpServerResponse response, Principal principal) {
         // Proxies that buffer would keep events back until their buffer is full.
         response.putHeader("X-Accel-Buffering", "no");
-        SseStream stream = new SseStream(response, streams.memory().responses());
+        SseStream stream = new SseStream(response, streams.memory().responses(), vertx.getOrCreateContext());
         Runnable forget = streams.add(principal, stream::close);
         long timer = vertx.setPeriodic(heartbeat.toMillis(), tick -> stream.heartbeat());
         stream.onEnd(() -> {

@@ -2,12 +2,20 @@ package dev.attune.http;
 
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
+import dev.attune.http.memory.SlicedWriter;
 import dev.attune.model.Bytes;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.Iterator;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * One open stream of server-sent events with a bounded buffer. Callable from any thread; sends of one thread keep
@@ -24,11 +32,16 @@ public final class SseStream {
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicBoolean refused = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
+    // Writes wait here while a large event is written in slices.
+    private final Queue<Supplier<Future<Void>>> writes = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger unfinished = new AtomicInteger();
+    private final Context loop;
     private volatile Runnable onRoom = () -> {};
     private volatile Runnable onClose = () -> {};
     private Runnable onEnd = () -> {};
 
-    SseStream(HttpServerResponse response, MemoryShare memory) {
+    SseStream(HttpServerResponse response, MemoryShare memory, Context loop) {
+        this.loop = loop;
         this.memory = memory;
         this.response = response;
         this.filler = "application/json".equals(response.headers().get("Content-Type")) ? " " : ":\n\n";
@@ -65,8 +78,30 @@ public final class SseStream {
 
     /** The same for UTF-8 data. */
     public boolean offer(String id, String event, Bytes data) {
-        if (!hasRoom(data.size())) return false;
-        if (!closed.get()) write(frame(id, event, data.unsafeArray()));
+        byte[] bytes = data.unsafeArray();
+        // Streams that send the same array share its memory.
+        if (!hasRoom(memory.holds(bytes) ? 0 : bytes.length)) return false;
+        if (closed.get()) return true;
+        String head = head(id, event);
+        if (bytes.length <= SlicedWriter.SLICE_BYTES || findLineEnd(bytes, 0) < bytes.length) write(frame(head, bytes));
+        else writeInSlices(head, SlicedWriter.slice(bytes), bytes.length, memory.hold(bytes));
+        return true;
+    }
+
+    /**
+     * Offers a value as JSON. A large value is encoded while the client reads it.
+     *
+     * @param valueBytes about how much memory the value takes
+     * @param value called only if there is room
+     */
+    public boolean offerJson(String id, String event, long valueBytes, Supplier<Object> value) {
+        if (!hasRoom(valueBytes)) return false;
+        if (valueBytes <= SlicedWriter.SLICE_BYTES) return offer(id, event, Json.write(value.get()));
+        if (closed.get()) return true;
+        Iterator<Buffer> slices = Json.writeInSlices(value.get());
+        Reservation held = memory.reservation();
+        held.resize(valueBytes + 4L * SlicedWriter.SLICE_BYTES);
+        writeInSlices(head(id, event), slices, valueBytes, held::close);
         return true;
     }
 
@@ -95,7 +130,10 @@ public final class SseStream {
     /** Ends the stream after what was sent. Idempotent. */
     public void close() {
         if (!closed.compareAndSet(false, true)) return;
-        response.end();
+        inTurn(() -> {
+            response.end();
+            return Future.succeededFuture();
+        });
         ended();
     }
 
@@ -117,24 +155,65 @@ public final class SseStream {
     private void write(Buffer frame) {
         waiting.addAndGet(frame.length());
         Reservation held = memory.reservation();
-        Future<Void> written = response.write(frame);
         held.resize(frame.length());
-        written.onComplete(done -> {
-            held.close();
-            long left = waiting.addAndGet(-frame.length());
-            if (done.failed()) gone();
-            else if (left < BUFFER_BYTES_MAX / 2) resume();
+        inTurn(() -> {
+            // An event may be offered while another thread ends the stream.
+            Future<Void> written = response.ended() ? Future.failedFuture("ended") : response.write(frame);
+            written.onComplete(done -> finishWrite(done, frame.length(), held::close));
+            return Future.succeededFuture();
         });
     }
 
-    private static Buffer frame(String id, String event, byte[] data) {
-        Buffer frame = Buffer.buffer(data.length + id.length() + event.length() + 64);
-        if (!id.isEmpty()) frame.appendString("id: " + oneLine(id) + "\n");
-        if (!event.isEmpty()) frame.appendString("event: " + oneLine(event) + "\n");
+    private void writeInSlices(String head, Iterator<Buffer> data, long bytes, Runnable release) {
+        waiting.addAndGet(bytes);
+        inTurn(() -> Future.<Void>future(onLoop -> loop.runOnContext(onLoop::complete))
+                .compose(now -> response.write(head + "data: "))
+                .compose(begun -> SlicedWriter.write(
+                        data, (slice, last) -> response.write(last ? slice.appendString("\n\n") : slice)))
+                .onComplete(done -> finishWrite(done, bytes, release)));
+    }
+
+    /** Runs a write after all earlier ones. Later writes wait for its result. */
+    private void inTurn(Supplier<Future<Void>> write) {
+        writes.add(write);
+        if (unfinished.getAndIncrement() == 0) runWrites();
+    }
+
+    private void runWrites() {
+        do {
+            Future<Void> write = writes.remove().get();
+            if (!write.isComplete()) {
+                write.onComplete(done -> {
+                    if (unfinished.decrementAndGet() > 0) runWrites();
+                });
+                return;
+            }
+        } while (unfinished.decrementAndGet() > 0);
+    }
+
+    private void finishWrite(AsyncResult<Void> written, long bytes, Runnable release) {
+        release.run();
+        long left = waiting.addAndGet(-bytes);
+        if (written.failed()) gone();
+        else if (left < BUFFER_BYTES_MAX / 2) resume();
+    }
+
+    private static String head(String id, String event) {
+        return (id.isEmpty() ? "" : "id: " + oneLine(id) + "\n")
+                + (event.isEmpty() ? "" : "event: " + oneLine(event) + "\n");
+    }
+
+    private static int findLineEnd(byte[] data, int start) {
+        int end = start;
+        while (end < data.length && data[end] != '\n' && data[end] != '\r') end++;
+        return end;
+    }
+
+    private static Buffer frame(String head, byte[] data) {
+        Buffer frame = Buffer.buffer(data.length + head.length() + 16).appendString(head);
         int start = 0;
         while (true) {
-            int end = start;
-            while (end < data.length && data[end] != '\n' && data[end] != '\r') end++;
+            int end = findLineEnd(data, start);
             frame.appendString("data: ").appendBytes(data, start, end - start).appendString("\n");
             if (end == data.length) return frame.appendString("\n");
             boolean pair = data[end] == '\r' && end + 1 < data.length && data[end + 1] == '\n';

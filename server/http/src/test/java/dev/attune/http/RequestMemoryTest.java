@@ -9,7 +9,9 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -123,6 +125,29 @@ class RequestMemoryTest {
         assertThat(get("/export", "}")).startsWith("HTTP/1.1 429");
         others.close();
         assertThat(get("/export", "\r\n\r\n")).startsWith("HTTP/1.1 200");
+        awaitAllReleased();
+    }
+
+    @Test
+    void largeEvents_areWrittenInSlicesAndKeepTheirOrder() throws Exception {
+        running.budgetBytes.set(100_000_000);
+        // The odd length puts the end of a piece into a surrogate pair.
+        List<Object> value = List.of("\0\"é\n😀x".repeat(40_000), Map.of("after", 7), "y".repeat(32 << 10));
+        try (Wire wire = running.connect()) {
+            wire.send("GET /events HTTP/1.1\nHost: h\n\n");
+            SseStream events = stream.join();
+
+            assertThat(events.offerJson("1", "", 400_000, () -> value)).isTrue();
+            assertThat(events.offer("2", "", "small")).isTrue();
+            assertThat(events.offer("3", "", content)).isTrue();
+            events.close();
+
+            String body = wire.through("\r\n0\r\n\r\n").replaceAll("\r\n[0-9a-f]+\r\n", "");
+            String rest = "\n\nid: 2\ndata: small\n\nid: 3\ndata: " + content.toUtf8() + "\n\n";
+            String json = body.substring(body.indexOf("id: 1\ndata: ") + 12, body.indexOf(rest));
+            assertThat(Json.read(Bytes.wrap(json.getBytes(StandardCharsets.ISO_8859_1)), Object.class))
+                    .isEqualTo(value);
+        }
         awaitAllReleased();
     }
 

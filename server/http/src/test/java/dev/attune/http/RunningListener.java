@@ -63,7 +63,7 @@ final class RunningListener implements AutoCloseable {
             socket.setSoTimeout(10_000);
             StringBuilder text = new StringBuilder();
             InputStream in = socket.getInputStream();
-            while (text.indexOf(end) < 0) {
+            while (text.indexOf(end, text.length() - end.length()) < 0) {
                 int next = in.read();
                 if (next < 0) break;
                 text.append((char) next);

@@ -8,11 +8,18 @@ final class ProcessDefaults {
 
     private static final Map<String, String> LIBRARIES = Map.of(
             // Cheaper for each request than the defaults. Pools grow by 512 KiB, so that an idle node stays small.
-            "io.netty.leakDetection.level", "disabled",
-            "io.netty.allocator.type", "pooled",
-            "io.netty.allocator.maxOrder", "6",
+            "io.netty.leakDetection.level",
+            "disabled",
+            "io.netty.allocator.type",
+            "pooled",
+            "io.netty.allocator.maxOrder",
+            "6",
+            // Raft would retain up to 256 message buffers of up to 4 MiB on each thread.
+            "jraft.max_collector_size_per_thread",
+            "0",
             // Only the address to listen at is ever looked up there, and a resolver of its own takes long to start.
-            "vertx.disableDnsResolver", "true");
+            "vertx.disableDnsResolver",
+            "true");
 
     private ProcessDefaults() {}
 

@@ -152,7 +152,7 @@ public final class ApiClient {
                         + " ATTUNE_TOKEN_FILE)"
                 : base() + " refused the token in " + connection.tokenOrigin()
                         + ": it is unknown there, was revoked or has expired. An administrator can make a new one with"
-                        + " 'attune token create'.";
+                        + " 'attune token create'. If no administrator has a token, run 'attune token recover' on the host of a node.";
         return new AttuneException(ErrorCode.UNAUTHENTICATED, message, failure);
     }
 

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Finds what is wrong in what the API says of members and tokens. */
 public final class Diagnosis {
     private static final long BEHIND_MAX = 10_000;
+    private static final int INDEX_PERCENT_HIGH = 80;
+    private static final int INDEX_PERCENT_FULL = 95;
+    private static final int UNEVEN_INSTANCES_MIN = 20;
     private static final Duration CLOCKS_APART_MAX = Duration.ofSeconds(10);
     private static final Duration SOON = Duration.ofDays(30);
     private static final Duration VERY_SOON = Duration.ofDays(7);
@@ -43,7 +47,9 @@ public final class Diagnosis {
         Diagnosis diagnosis = new Diagnosis(members, now);
         diagnosis.voters();
         diagnosis.members.forEach(diagnosis::member);
+        diagnosis.answering.forEach(diagnosis::checkMemory);
         diagnosis.together();
+        diagnosis.checkBalance();
         diagnosis.compareSecretKeys();
         diagnosis.countRefusingClients();
         tokens.forEach(diagnosis::token);
@@ -149,6 +155,43 @@ public final class Diagnosis {
                     .filter(due::isAfter)
                     .ifPresent(newest ->
                             problem("backup-old", "The newest backup of " + id + " is from " + newest + ".", next));
+    }
+
+    private void checkMemory(MemberReport member) {
+        String id = member.info().id();
+        int percent = requireNonNullElse(member.upkeep().indexPercent(), 0);
+        if (percent >= INDEX_PERCENT_HIGH)
+            findings.add(
+                    new Finding(
+                            percent >= INDEX_PERCENT_FULL ? Severity.PROBLEM : Severity.ADVICE,
+                            "index-full",
+                            "The key index of " + id + " is at " + percent
+                                    + "% of its limit. At 100%, new keys and releases are refused.",
+                            "Raise ATTUNE_HEAP, one node at a time. Or retain fewer releases and audit records, then: attune cluster compact"));
+        List<String> full = new ArrayList<>(requireNonNullElse(member.upkeep().fullMemoryShares(), List.of()));
+        if (full.remove("signals"))
+            advice(
+                    "metrics-dropped",
+                    id
+                            + " dropped application metrics in the last 5 minutes: their memory is full, or over 1,000 applications report.",
+                    "Send fewer series, or raise ATTUNE_HEAP. To see what an application sends: attune signals list");
+        if (!full.isEmpty())
+            advice(
+                    "memory-full",
+                    id + " reached its memory limit for " + String.join(", ", full) + " in the last 5 minutes.",
+                    "If this continues, raise ATTUNE_HEAP, or send fewer large requests at once.");
+    }
+
+    private void checkBalance() {
+        IntSummaryStatistics instances = answering.stream()
+                .filter(each -> each.replica().stateHash() != null && !isLearner(each))
+                .mapToInt(each -> requireNonNullElse(each.replica().instances(), 0))
+                .summaryStatistics();
+        if (instances.getMax() >= UNEVEN_INSTANCES_MIN && instances.getMax() > 1.75 * instances.getAverage())
+            advice(
+                    "instances-uneven",
+                    "One node serves " + instances.getMax() + " of the " + instances.getSum() + " instances.",
+                    "attune cluster rebalance");
     }
 
     private void together() {

@@ -42,6 +42,10 @@ final class DiagnosisTest {
                     """
             'behind': 10000                                                      | ""
             'behind': 10001                                                      | PROBLEM member-behind
+            'indexPercent': 79                                                   | ""
+            'indexPercent': 80                                                   | ADVICE index-full
+            'indexPercent': 97                                                   | PROBLEM index-full
+            'fullMemoryShares': ['files', 'signals']                             | ADVICE metrics-dropped, ADVICE memory-full
             'kind': 'learner'                                                    | ADVICE few-voters, ADVICE learner
             'kind': 'learner', 'readReplica': true                               | ADVICE few-voters
             'notReady': 'its state differs'                                      | PROBLEM member-not-ready
@@ -110,5 +114,17 @@ final class DiagnosisTest {
                 .anyMatch(each -> each.code().equals("last-admin-token-expires"));
         assertThat(diagnose(members, json("[" + first + ", {'role': 'admin'}]"), now))
                 .noneMatch(each -> each.code().equals("last-admin-token-expires"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 0, true", "19, 0, false", "30, 20, false"})
+    void mostInstancesOnOneNode_adviseRebalancing(int first, int second, boolean advised) {
+        String member = "{'id': 'n', 'stateHash': 'a', " + WELL + ", 'instances': ";
+        JsonNode members = json("[" + member + first + "}, " + member + second + "}]");
+
+        List<Finding> found = diagnose(members, json("[]"), Instant.EPOCH);
+
+        assertThat(found.stream().anyMatch(each -> each.code().equals("instances-uneven")))
+                .isEqualTo(advised);
     }
 }

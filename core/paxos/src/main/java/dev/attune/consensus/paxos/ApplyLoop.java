@@ -66,12 +66,15 @@ final class ApplyLoop {
             }
         }
         List<Effects.Chosen> batch = new ArrayList<>();
+        long bytes = 0;
         while (slot < start.recovered().chosen()) {
             Entry entry = storage.read(++slot);
             if (entry == null) throw new IOException("entry " + slot + " is missing");
             batch.add(new Effects.Chosen(entry, 0));
-            if (batch.size() < BATCH_ENTRIES_MAX) continue;
+            bytes += entry.bytes();
+            if (batch.size() < BATCH_ENTRIES_MAX && bytes < BATCH_BYTES_MAX) continue;
             apply(batch);
+            bytes = 0;
             batch.clear();
         }
         apply(batch);

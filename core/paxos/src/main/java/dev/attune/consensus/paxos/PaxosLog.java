@@ -1,5 +1,6 @@
 package dev.attune.consensus.paxos;
 
+import dev.attune.consensus.BufferSizes;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.MembershipChange;
@@ -103,8 +104,7 @@ public final class PaxosLog implements ReplicatedLog {
         MemberStorage.Start start = storage.recover(options.initial(), random.nextLong());
         String misfit = misfit(start.recovered().configuration());
         if (misfit != null) throw new IOException(misfit);
-        CoreOptions coreOptions =
-                CoreOptions.of(options.self(), options.electionTimeout().toMillis());
+        CoreOptions coreOptions = createCoreOptions(options);
         this.core = new PaxosCore(coreOptions, start.recovered(), new SplittableRandom(random.nextLong()));
         this.view = look();
         this.background = Executors.newFixedThreadPool(EXCHANGE_THREADS, threads(name + "exchange"));
@@ -487,5 +487,12 @@ public final class PaxosLog implements ReplicatedLog {
         public void failed(String reason, Throwable cause) {
             fail(reason, cause);
         }
+    }
+
+    private static CoreOptions createCoreOptions(PaxosOptions options) {
+        CoreOptions usual =
+                CoreOptions.of(options.self(), options.electionTimeout().toMillis());
+        return usual.withBytes(
+                BufferSizes.scaleToHeap((int) usual.windowBytes()), BufferSizes.scaleToHeap((int) usual.cacheBytes()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.storage.log;
 
+import dev.attune.consensus.BufferSizes;
 import java.util.function.LongConsumer;
 
 /**
@@ -37,9 +38,9 @@ public record LogOptions(
         return new LogOptions(segmentBytes, reserveSegments, bufferBytes, cacheBytes, payloadBytesMax, told);
     }
 
-    /** 16 MiB segments with one in reserve, a 1 MiB buffer, a 4 MiB cache, payloads up to 64 MiB. */
+    /** 16 MiB segments with one in reserve, a 1 MiB buffer, a cache of up to 4 MiB, payloads up to 64 MiB. */
     public static LogOptions defaults() {
-        return new LogOptions(16 << 20, 1, 1 << 20, 4 << 20, 64 << 20);
+        return new LogOptions(16 << 20, 1, 1 << 20, BufferSizes.scaleToHeap(4 << 20), 64 << 20);
     }
 
     private static void check(String name, long value, long min, long max) {

@@ -37,4 +37,10 @@ final class CheckedRecordType extends BasicDataType<CheckedRecord> {
         source.get(bytes);
         return new CheckedRecord(check, Bytes.wrap(bytes));
     }
+
+    /** An estimate from a sample of small records would let large records fill the heap through the page cache. */
+    @Override
+    public boolean isMemoryEstimationAllowed() {
+        return false;
+    }
 }

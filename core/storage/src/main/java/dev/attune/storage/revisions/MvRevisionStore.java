@@ -39,6 +39,8 @@ public final class MvRevisionStore implements RevisionStore {
     private static final String RESTORE_OPEN = "open";
     private static final int RETENTION_MILLIS = 5_000;
     private static final int PASSING_CACHE_KIB = 1 << 10;
+    // A page that is larger than a segment is never cached.
+    private static final int CACHE_SEGMENT_MIB = 4;
 
     private static final int COMPACT_EVERY_WRITES = 16;
     private static final int COMPACT_FILL_PERCENT = 60;
@@ -135,6 +137,7 @@ public final class MvRevisionStore implements RevisionStore {
                     .autoCommitBufferSize(0)
                     .autoCompactFillRate(0)
                     .cacheSize(options.cacheMebibytes())
+                    .cacheConcurrency(Integer.highestOneBit(Math.max(1, options.cacheMebibytes() / CACHE_SEGMENT_MIB)))
                     .open();
             store.setVersionsToKeep(0);
             store.setRetentionTime(RETENTION_MILLIS);

@@ -1,5 +1,7 @@
 package dev.attune.storage.revisions;
 
+import dev.attune.consensus.BufferSizes;
+
 /**
  * Bounds of an {@link MvRevisionStore}.
  *
@@ -16,11 +18,11 @@ public record RevisionOptions(int cacheMebibytes, int writeBytes, int writeBatch
     }
 
     /**
-     * A cache of 16 MiB; to the file after 256 KiB or 20,000 batches. The thread that applies waits while pages are
+     * A cache of up to 16 MiB; to the file after 256 KiB or 20,000 batches. The thread that applies waits while pages are
      * written: with 256 KiB a commit took at most 3 ms of it, with 2 MiB up to 28 ms, for a file 9 % smaller.
      */
     public static RevisionOptions defaults() {
-        return new RevisionOptions(16, 256 << 10, 20_000);
+        return new RevisionOptions(BufferSizes.scaleToHeap(16), 256 << 10, 20_000);
     }
 
     private static void check(String name, int value, int min, int max) {

@@ -29,6 +29,8 @@ public record MemberReport(
             @JsonPropertyDescription("Why the member does not serve.") @Nullable String notReady,
             @JsonPropertyDescription("The fingerprints of its encryption keys.") @Nullable List<String> secretKeys,
             @JsonPropertyDescription("The hosts whose clients refuse this restored cluster.") @Nullable Integer refusingHosts,
+            @JsonPropertyDescription("The size of the key index, as a percentage of its limit.") @Nullable Integer indexPercent,
+            @JsonPropertyDescription("The shares of the memory budget that were full in the last 5 minutes.") @Nullable List<String> fullMemoryShares,
             @Nullable Backups backups) {}
 
     /** The member's scheduled backups. */

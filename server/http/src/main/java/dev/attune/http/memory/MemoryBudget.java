@@ -11,6 +11,9 @@ public final class MemoryBudget {
     /** A read is counted at this multiple of its size, for the copies that encoding the response makes. */
     public static final int READ_WEIGHT = 4;
 
+    /** The weight of a result that may be sent as JSON text, in which one byte can take six. */
+    public static final int JSON_WEIGHT = 8;
+
     /** Parsing a request body and writing the result takes about this multiple of its size. */
     public static final int PARSE_WEIGHT = 8;
 
@@ -22,6 +25,7 @@ public final class MemoryBudget {
     private final MemoryShare writes;
     private final MemoryShare responses;
     private final MemoryShare files;
+    private final MemoryShare updates;
     private final MemoryShare signals;
 
     /** @param bytes returns the size of the budget, which may change */
@@ -31,6 +35,7 @@ public final class MemoryBudget {
         writes = share("writes", bytes, 6);
         responses = share("responses", bytes, 25);
         files = share("files", bytes, 20);
+        updates = share("updates", bytes, 2);
         signals = share("signals", bytes, 15);
     }
 
@@ -74,6 +79,11 @@ public final class MemoryBudget {
         return files;
     }
 
+    /** New releases that wait to be parsed for subscribers. */
+    public MemoryShare updates() {
+        return updates;
+    }
+
     /** The metrics and log lines that applications report. */
     public MemoryShare signals() {
         return signals;
@@ -85,6 +95,6 @@ public final class MemoryBudget {
     }
 
     public List<MemoryShare> shares() {
-        return List.of(requests, parsing, writes, responses, files, signals);
+        return List.of(requests, parsing, writes, responses, files, updates, signals);
     }
 }

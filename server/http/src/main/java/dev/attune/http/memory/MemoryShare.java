@@ -2,6 +2,7 @@ package dev.attune.http.memory;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -29,6 +30,7 @@ public final class MemoryShare {
     private final Map<Runnable, Long> waiters = new LinkedHashMap<>();
     // Large arrays that several responses send, with the number of those responses.
     private final IdentityHashMap<byte[], Integer> arrays = new IdentityHashMap<>();
+    private volatile long lastRefusalNanos;
     private long small;
     private long large;
 
@@ -52,6 +54,11 @@ public final class MemoryShare {
     /** Returns how often something was refused, dropped or evicted because this share was full. */
     public long refused() {
         return refused.get();
+    }
+
+    /** Returns whether {@link #refused} grew within this time. */
+    public boolean refusedWithin(Duration time) {
+        return refused() > 0 && System.nanoTime() - lastRefusalNanos < time.toNanos();
     }
 
     /** Returns an empty reservation. */
@@ -84,6 +91,7 @@ public final class MemoryShare {
 
     /** Counts something that was dropped or evicted. */
     public void countRefusal() {
+        lastRefusalNanos = System.nanoTime();
         refused.incrementAndGet();
     }
 

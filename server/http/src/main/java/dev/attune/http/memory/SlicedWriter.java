@@ -3,6 +3,8 @@ package dev.attune.http.memory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.util.Iterator;
+import java.util.stream.IntStream;
 
 /**
  * Writes a large array one slice at a time, each after the socket has taken the one before. A slow client then costs one slice, not a
@@ -12,10 +14,9 @@ public final class SlicedWriter {
     /** The size of a slice; anything smaller is written at once. */
     public static final int SLICE_BYTES = 128 << 10;
 
-    private final byte[] bytes;
+    private final Iterator<Buffer> slices;
     private final Sink sink;
     private final Promise<Void> done = Promise.promise();
-    private int written;
 
     /** Writes one slice. */
     @FunctionalInterface
@@ -23,35 +24,48 @@ public final class SlicedWriter {
         Future<Void> write(Buffer slice, boolean last);
     }
 
-    private SlicedWriter(byte[] bytes, Sink sink) {
-        this.bytes = bytes;
+    private SlicedWriter(Iterator<Buffer> slices, Sink sink) {
+        this.slices = slices;
         this.sink = sink;
     }
 
     /** Completes when the last slice is written or a write has failed. */
     public static Future<Void> write(byte[] bytes, Sink sink) {
-        SlicedWriter writer = new SlicedWriter(bytes, sink);
+        return write(slice(bytes), sink);
+    }
+
+    /** Writes slices that are made on demand; there must be at least one. */
+    public static Future<Void> write(Iterator<Buffer> slices, Sink sink) {
+        SlicedWriter writer = new SlicedWriter(slices, sink);
         writer.next();
         return writer.done.future();
+    }
+
+    /** Returns the slices of an array, each copied when it is requested. */
+    public static Iterator<Buffer> slice(byte[] bytes) {
+        return IntStream.iterate(0, from -> from == 0 || from < bytes.length, from -> from + SLICE_BYTES)
+                .mapToObj(from -> {
+                    int length = Math.min(SLICE_BYTES, bytes.length - from);
+                    return Buffer.buffer(length).appendBytes(bytes, from, length);
+                })
+                .iterator();
     }
 
     private void next() {
         Future<Void> slice;
         do {
             slice = writeSlice();
-        } while (slice.succeeded() && written < bytes.length);
+        } while (slice.succeeded() && slices.hasNext());
         slice.onComplete(result -> {
-            if (result.failed() || written == bytes.length) done.handle(result);
+            if (result.failed() || !slices.hasNext()) done.handle(result);
             else next();
         });
     }
 
     private Future<Void> writeSlice() {
-        int length = Math.min(SLICE_BYTES, bytes.length - written);
-        Buffer slice = Buffer.buffer(length).appendBytes(bytes, written, length);
-        written += length;
+        Buffer slice = slices.next();
         try {
-            return sink.write(slice, written == bytes.length);
+            return sink.write(slice, !slices.hasNext());
         } catch (IllegalStateException closed) {
             return Future.failedFuture(closed);
         }

@@ -27,7 +27,8 @@ import java.util.TreeSet;
 final class ClusterJson {
     private static final MemberReport.Replica NO_REPLICA =
             new MemberReport.Replica(null, null, null, null, null, null, null, null);
-    private static final MemberReport.Upkeep NO_UPKEEP = new MemberReport.Upkeep(null, null, null, null, null, null);
+    private static final MemberReport.Upkeep NO_UPKEEP =
+            new MemberReport.Upkeep(null, null, null, null, null, null, null, null);
 
     private ClusterJson() {}
 
@@ -116,6 +117,8 @@ final class ClusterJson {
                 emptyToNull(upkeep.notReady()),
                 upkeep.secretKeys().orElse(null),
                 positiveOrNull(upkeep.refusingHosts()),
+                positiveOrNull(upkeep.memory().indexPercent()),
+                emptyToNull(upkeep.memory().fullShares()),
                 backups.everyMillis() == 0
                         ? null
                         : new MemberReport.Backups(

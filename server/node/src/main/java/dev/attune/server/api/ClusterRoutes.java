@@ -8,6 +8,7 @@ import dev.attune.api.cluster.TransferRequest;
 import dev.attune.centre.cluster.ClusterService;
 import dev.attune.centre.cluster.ClusterStatus;
 import dev.attune.centre.cluster.Member;
+import dev.attune.centre.cluster.RebalanceService;
 import dev.attune.centre.cluster.RestoreService;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.ApiHeader;
@@ -24,8 +25,10 @@ import java.util.concurrent.CompletableFuture;
 public final class ClusterRoutes implements Routes {
     private final ClusterService cluster;
     private final RestoreService restores;
+    private final RebalanceService rebalancing;
 
-    public ClusterRoutes(ClusterService cluster, RestoreService restores) {
+    public ClusterRoutes(ClusterService cluster, RestoreService restores, RebalanceService rebalancing) {
+        this.rebalancing = rebalancing;
         this.restores = restores;
         this.cluster = cluster;
     }
@@ -59,6 +62,10 @@ public final class ClusterRoutes implements Routes {
                 .returns(200, ClusterInfo.class)
                 .headers(ApiHeader.REVISION)
                 .summary("Makes another member the leader."));
+        table.add(Route.post("/api/v1/cluster/rebalance", Permission.ADMIN, "clusterRebalance", this::rebalance)
+                .returns(200, ClusterInfo.class)
+                .headers(ApiHeader.REVISION)
+                .summary("Starts to move SDK clients from busy nodes to the others."));
         table.add(Route.get("/api/v1/cluster/snapshot", Permission.ADMIN, "snapshotDownload", this::snapshot)
                 .query("stale", "true: return this node's data even if the cluster has no majority")
                 .returns(200, "application/octet-stream")
@@ -108,6 +115,10 @@ public final class ClusterRoutes implements Routes {
         String to = request.json(TransferRequest.class).to();
         if (to == null) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "to: missing (expected: a member's id)");
         return cluster.transferLeadership(request.principal(), memberId(to)).thenCompose(done -> status(request));
+    }
+
+    private CompletableFuture<Reply> rebalance(Request request) {
+        return rebalancing.start(request.principal()).thenCompose(done -> status(request));
     }
 
     private CompletableFuture<Reply> snapshot(Request request) {

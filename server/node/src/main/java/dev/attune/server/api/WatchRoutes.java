@@ -66,13 +66,15 @@ public final class WatchRoutes implements Routes {
 
     private static boolean offer(SseStream stream, WatchMessage message, boolean base64) {
         if (message instanceof WatchEvents events) {
-            if (!stream.hasRoom(events.bytes())) return false;
-            var json = new KvChangeEvent(
-                    events.revision(),
-                    events.events().stream()
-                            .map(each -> KvJson.toEvent(each, base64))
-                            .toList());
-            return stream.offer(Long.toString(events.revision()), "change", Json.write(json));
+            return stream.offerJson(
+                    Long.toString(events.revision()),
+                    "change",
+                    events.bytes(),
+                    () -> new KvChangeEvent(
+                            events.revision(),
+                            events.events().stream()
+                                    .map(each -> KvJson.toEvent(each, base64))
+                                    .toList()));
         }
         if (message instanceof WatchMessage.Progress progress) {
             var json = new ProgressEvent(progress.revision());

@@ -1,6 +1,7 @@
 package dev.attune.server.datadir;
 
 import dev.attune.centre.cluster.Member;
+import dev.attune.consensus.BufferSizes;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.storage.revisions.DamagedStoreException;
@@ -9,6 +10,7 @@ import dev.attune.storage.revisions.RevisionOptions;
 import dev.attune.store.DamagedStateException;
 import dev.attune.store.RevisionStore;
 import dev.attune.store.Store;
+import dev.attune.store.StoreOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -199,7 +201,8 @@ public final class DataDirectory {
     private static Store openStore(Path state) throws IOException {
         RevisionStore revisions = MvRevisionStore.open(state, RevisionOptions.defaults());
         try {
-            return Store.open(revisions);
+            return Store.open(
+                    revisions, StoreOptions.withRecentBytes(BufferSizes.scaleToHeap(StoreOptions.RECENT_BYTES)));
         } catch (RuntimeException e) {
             revisions.close();
             throw e;

@@ -5,53 +5,82 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
+import dev.attune.server.state.NodeThreads;
 import dev.attune.server.state.StateHost;
 import dev.attune.store.CommandResult;
 import dev.attune.store.ResultMeter;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
-/** Runs callers' reads within the memory budget. A result is counted while it is built, and until the caller has encoded it. Thread-safe. */
+/**
+ * Runs reads within the memory budget. A large result is read and encoded on the threads for large results, and holds no memory while it
+ * waits for them. Thread-safe.
+ */
 final class ReadAdmission {
-    // A page is this fraction of the largest read: JSON can take six bytes for one.
+    /** A result of more than this is large. */
+    static final int LARGE_BYTES = 256 << 10;
+
+    // A page is this fraction of the largest read, so that two pages fit in the share as JSON.
     private static final int PAGE_DIVISOR = 4;
     private static final int STEP_BYTES = 64 << 10;
 
     private final StateHost host;
     private final MemoryBudget memory;
-    private final Executor readers;
+    private final Executor largeResults;
 
-    ReadAdmission(StateHost host, MemoryBudget memory, Executor readers) {
+    ReadAdmission(StateHost host, MemoryBudget memory, Executor largeResults) {
         this.host = host;
         this.memory = memory;
-        this.readers = readers;
+        this.largeResults = largeResults;
     }
 
-    /** Reads on the calling thread and completes {@code result}; for a large result on a reader thread. */
-    void read(Operation operation, boolean paged, CompletableFuture<CommandResult> result) {
-        Reservation held = memory.responses().reservation();
-        try {
+    /** Reads for a service, which limits the size of its reads itself. */
+    CompletableFuture<CommandResult> read(Operation operation) {
+        CommandResult read = NodeThreads.servesSmallRequests()
+                ? readIfSmall(operation, ResultMeter.upTo(LARGE_BYTES))
+                : host.read(operation);
+        if (read != null) return CompletableFuture.completedFuture(read);
+        return CompletableFuture.supplyAsync(() -> host.read(operation), largeResults);
+    }
+
+    /** Reads for a caller and completes {@code result}. The result is counted while it is built, and until the caller has encoded it. */
+    void readLimited(Operation operation, boolean paged, CompletableFuture<CommandResult> result) {
+        ResultMeter meter = ResultMeter.upTo(LARGE_BYTES);
+        CommandResult small = readIfSmall(operation, meter);
+        if (small == null) {
+            // A place in the queue is counted too, so that a full node refuses at once.
+            Reservation held = memory.responses().reserve((long) LARGE_BYTES * MemoryBudget.READ_WEIGHT);
+            largeResults.execute(() -> readLarge(operation, paged, held, result));
+            return;
+        }
+        // One session can request thousands of small results.
+        Reservation held = memory.responses().reserve(meter.bytes());
+        try (held) {
+            result.complete(small);
+        }
+    }
+
+    private @Nullable CommandResult readIfSmall(Operation operation, ResultMeter meter) {
+        CommandResult read = host.inspect(store -> store.read(operation, meter));
+        return meter.exceeded() ? null : read;
+    }
+
+    private void readLarge(
+            Operation operation, boolean paged, Reservation held, CompletableFuture<CommandResult> result) {
+        try (held) {
             long limit = memory.readBytesMax() / (paged ? PAGE_DIVISOR : 1);
+            int weight = paged ? MemoryBudget.JSON_WEIGHT : MemoryBudget.READ_WEIGHT;
             boolean[] busy = {false};
             ResultMeter meter = new ResultMeter(limit, paged, total -> {
-                busy[0] = !held.tryResize((total / STEP_BYTES + 1) * STEP_BYTES * MemoryBudget.READ_WEIGHT);
+                busy[0] = !held.tryResize((total / STEP_BYTES + 1) * STEP_BYTES * weight);
                 return !busy[0];
             });
             CommandResult read = host.inspect(store -> store.read(operation, meter));
-            // The meter does not ask about small results, of which one session can request thousands.
-            if (busy[0] || (meter.bytes() < STEP_BYTES && !held.tryResize(meter.bytes())))
-                throw memory.responses().refusal();
+            if (busy[0]) throw memory.responses().refusal();
             if (meter.exceeded() && !paged) throw tooLarge(limit);
-            Runnable deliver = () -> {
-                try (held) {
-                    result.complete(read);
-                }
-            };
-            // The caller attaches its encoding only after this method returns, and the reservation must outlast that.
-            if (meter.bytes() < STEP_BYTES) deliver.run();
-            else readers.execute(deliver);
+            result.complete(read);
         } catch (RuntimeException e) {
-            held.close();
             result.completeExceptionally(e);
         }
     }

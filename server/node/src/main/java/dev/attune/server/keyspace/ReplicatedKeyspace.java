@@ -5,6 +5,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.metrics.Histogram;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -59,6 +60,7 @@ public final class ReplicatedKeyspace implements Keyspace {
     private final WatchLoop watches;
     private final RevisionWaiters waiters;
     private final Executor readers;
+    private final Executor largeResults;
     private final ScheduledExecutorService timer;
     private final Quarantine quarantine;
     private final FullDiskRule room;
@@ -67,7 +69,7 @@ public final class ReplicatedKeyspace implements Keyspace {
     private final SharedBarrier barrier;
     private final Histogram writeTimes = new Histogram();
     private final WriteAdmission admission;
-    private final ReadAdmission limitedReads;
+    private final ReadAdmission reads;
 
     /** What may forbid a write before it is proposed. */
     public record WriteRules(Quarantine quarantine, FullDiskRule room, FullHeapRule heap, ReplicaMonitor replica) {}
@@ -86,13 +88,14 @@ public final class ReplicatedKeyspace implements Keyspace {
         this.watches = watches;
         this.waiters = waiters;
         this.readers = threads.readers();
+        this.largeResults = threads.largeResults();
         this.timer = threads.timer();
         this.quarantine = rules.quarantine();
         this.room = rules.room();
         this.heap = rules.heap();
         this.replica = rules.replica();
         this.admission = new WriteAdmission(IN_FLIGHT_MAX, host.memory().writes());
-        this.limitedReads = new ReadAdmission(host, host.memory(), readers);
+        this.reads = new ReadAdmission(host, host.memory(), largeResults);
         this.barrier = new SharedBarrier(
                 log, readers, replica.isReplica() ? ReplicaMonitor.TIMEOUT_MILLIS : SharedBarrier.TIMEOUT_MILLIS);
     }
@@ -116,23 +119,31 @@ public final class ReplicatedKeyspace implements Keyspace {
             return CompletableFuture.failedFuture(e);
         }
         long begun = System.nanoTime();
-        return admit(command, encoded.length, () -> new Attempt(command, encoded, repeatable).start())
-                .thenApply(answer -> {
+        CompletableFuture<CommandResult> outcome = new CompletableFuture<>();
+        Supplier<CompletableFuture<byte[]>> propose =
+                () -> new Attempt(command, encoded, repeatable).start().thenCompose(answer -> {
                     writeTimes.record(System.nanoTime() - begun);
-                    return result(answer);
+                    if (answer.length <= ReadAdmission.LARGE_BYTES) return CompletableFuture.completedFuture(answer);
+                    // The caller encodes a large result while it is still counted, and not on a thread of the log.
+                    return CompletableFuture.supplyAsync(() -> outcome.complete(result(answer)), largeResults)
+                            .thenApply(done -> answer);
                 });
+        admit(command, encoded.length, MemoryBudget.JSON_WEIGHT, propose)
+                .thenApply(answer -> outcome.isDone() || outcome.complete(result(answer)))
+                .exceptionally(outcome::completeExceptionally);
+        return outcome;
     }
 
     @Override
     public CompletableFuture<CommandResult> read(Operation operation, ReadLevel level) {
-        return whenReadable(operation, level, () -> host.read(operation));
+        return whenReadable(operation, level, () -> reads.read(operation)).thenCompose(read -> read);
     }
 
     @Override
     public CompletableFuture<CommandResult> readLimited(Operation operation, ReadLevel level, boolean paged) {
         CompletableFuture<CommandResult> result = new CompletableFuture<>();
         whenReadable(operation, level, () -> {
-                    limitedReads.read(operation, paged, result);
+                    reads.readLimited(operation, paged, result);
                     return true;
                 })
                 .exceptionally(result::completeExceptionally);
@@ -200,29 +211,35 @@ public final class ReplicatedKeyspace implements Keyspace {
         check(decoded);
         room.check(decoded);
         heap.check(decoded);
-        return admit(decoded, command.length, () -> log.propose(command));
+        return admit(decoded, command.length, MemoryBudget.READ_WEIGHT, () -> log.propose(command));
     }
 
-    /** Counts a command and its result, and refuses one that would return too much, before it is proposed. */
-    private CompletableFuture<byte[]> admit(Command command, int bytes, Supplier<CompletableFuture<byte[]>> propose) {
+    /**
+     * Counts a command and its result, and refuses one that would return too much, before it is proposed.
+     *
+     * @param weight the multiple of its size that a large result takes while it is encoded
+     */
+    private CompletableFuture<byte[]> admit(
+            Command command, int bytes, int weight, Supplier<CompletableFuture<byte[]>> propose) {
         if (!(command instanceof Command.Mutate mutate) || !CommandCheck.readsKeys(mutate.operation()))
             return admission.run(bytes, propose);
+        long smallBytes = host.inspect(store -> store.measure(mutate, ReadAdmission.LARGE_BYTES));
+        if (smallBytes <= ReadAdmission.LARGE_BYTES) return admission.run(bytes + smallBytes, propose);
+        // This node may lag, so only the newest state can justify a refusal.
+        return admission.run(bytes + smallBytes, () -> barrier.pass()
+                .thenComposeAsync(
+                        done -> host.memory().responses().during(measureLarge(mutate) * weight, propose), readers));
+    }
+
+    private long measureLarge(Command.Mutate mutate) {
         // A node with a small heap could not encode the largest result that the store permits.
         long bytesMax = Math.min(Store.RESULT_BYTES_MAX, host.memory().readBytesMax() / 2);
-        long resultBytes = host.inspect(store -> store.measure(mutate));
-        if (resultBytes <= bytesMax) return admission.run(bytes + resultBytes, propose);
-        // This node may lag, so only the newest state can justify a refusal.
-        return barrier.pass()
-                .thenComposeAsync(
-                        done -> {
-                            long current = host.inspect(store -> store.measure(mutate));
-                            if (current <= bytesMax) return admission.run(bytes + current, propose);
-                            throw new AttuneException(
-                                    ErrorCode.TOO_LARGE,
-                                    "response: this write would return or copy more than " + bytesMax
-                                            + " bytes of keys and values. Nothing was changed. Do not request previous values, or write fewer keys at once.");
-                        },
-                        readers);
+        long bytes = host.inspect(store -> store.measure(mutate, bytesMax));
+        if (bytes <= bytesMax) return bytes;
+        throw new AttuneException(
+                ErrorCode.TOO_LARGE,
+                "response: this write would return or copy more than " + bytesMax
+                        + " bytes of keys and values. Nothing was changed. Do not request previous values, or write fewer keys at once.");
     }
 
     public Histogram writeTimes() {

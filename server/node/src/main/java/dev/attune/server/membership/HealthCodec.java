@@ -29,6 +29,8 @@ final class HealthCodec {
                 .bool(upkeep.secretKeys().isPresent())
                 .text(String.join(",", upkeep.secretKeys().orElse(List.of())))
                 .varint(upkeep.refusingHosts())
+                .varint(upkeep.memory().indexPercent())
+                .text(String.join(",", upkeep.memory().fullShares()))
                 .toArray();
     }
 
@@ -53,13 +55,20 @@ final class HealthCodec {
                 in.varint(),
                 new MemberHealth.Backups(in.varint(), in.varint(), in.text()),
                 secretKeys(in),
-                in.remaining() == 0 ? 0 : in.varint(Integer.MAX_VALUE));
+                in.remaining() == 0 ? 0 : in.varint(Integer.MAX_VALUE),
+                in.remaining() == 0
+                        ? MemberHealth.Memory.UNKNOWN
+                        : new MemberHealth.Memory(in.varint(Integer.MAX_VALUE), split(in.text())));
     }
 
     private static Optional<List<String>> secretKeys(Decoder in) {
         if (in.remaining() == 0) return Optional.empty();
         boolean known = in.bool();
         String all = in.text();
-        return known ? Optional.of(all.isEmpty() ? List.of() : List.of(all.split(",", -1))) : Optional.empty();
+        return known ? Optional.of(split(all)) : Optional.empty();
+    }
+
+    private static List<String> split(String list) {
+        return list.isEmpty() ? List.of() : List.of(list.split(",", -1));
     }
 }

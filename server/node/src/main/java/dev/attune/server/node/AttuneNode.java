@@ -4,13 +4,10 @@ import dev.attune.autopilot.prometheus.PrometheusClient;
 import dev.attune.autopilot.prometheus.PrometheusServer;
 import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.centre.audit.Audit;
-import dev.attune.centre.audit.AuditLog;
 import dev.attune.centre.auth.AccessKeys;
 import dev.attune.centre.changes.ChangeService;
-import dev.attune.centre.cluster.ClusterService;
 import dev.attune.centre.cluster.Member;
 import dev.attune.centre.cluster.MemberHealth;
-import dev.attune.centre.cluster.RestoreService;
 import dev.attune.centre.facade.ClusterView;
 import dev.attune.centre.facade.Services;
 import dev.attune.centre.files.FileRoutes;
@@ -41,7 +38,6 @@ import dev.attune.http.metrics.Histogram;
 import dev.attune.http.metrics.RequestMetrics;
 import dev.attune.model.AttuneVersion;
 import dev.attune.model.session.ServerFrame;
-import dev.attune.server.api.ClusterRoutes;
 import dev.attune.server.api.HistoryRoutes;
 import dev.attune.server.api.KvRoutes;
 import dev.attune.server.api.LeaseRoutes;
@@ -244,14 +240,12 @@ public final class AttuneNode implements AutoCloseable {
         Audit audit = new Audit(clock);
         KeyService keys = keys(table, streams, audit);
         AccessKeys signing = access.mount(table, secrets, audit);
-        KeyspaceClient reads = new KeyspaceClient(core.keyspace());
-        mountCluster(table, reads, audit);
         FileWrites writes = new FileWrites(
                 core.keyspace(),
                 clock,
                 FileService.TEXT_BYTES_MAX,
                 secrets,
-                core.threads().readers(),
+                core.threads().workers(),
                 new PolicyTexts(metricStep));
         FileService files = new FileService(writes);
         new FileRoutes(files).mount(table);
@@ -290,22 +284,16 @@ public final class AttuneNode implements AutoCloseable {
         SessionServices.Fleet fleet = new SessionServices.Fleet(instances, rollouts.voters(), measuring.access());
         SessionServices sessions =
                 new SessionServices(keys, subscriptions, this::hello, files, fleet, core.topology(), streams.memory());
-        new SessionRoutes(sessions, new SessionRoutes.Gate(access.limiter()::admit, restoredClients)).mount(table);
+        ServiceWiring.mountSessions(
+                table, core, sessions, new SessionRoutes.Gate(access.limiter()::admit, restoredClients));
         ServiceLoader.load(Routes.class, Routes.class.getClassLoader()).forEach(each -> each.mount(table));
-        SettingsService settings = new SettingsService(reads, audit);
+        SettingsService settings = new SettingsService(new KeyspaceClient(core.keyspace()), audit);
         Services.Host host = new Services.Host(
                 vertx,
                 streams,
                 () -> core.notCurrent().isEmpty(),
                 () -> ClusterView.of(core.cluster().status()));
         return new Services(access.tokens(), signing, keys, files, changes, settings, subscriptions, instances, host);
-    }
-
-    private void mountCluster(RouteTable table, KeyspaceClient reads, Audit audit) {
-        new ClusterRoutes(
-                        new ClusterService(core.cluster(), new AuditLog(reads, audit)),
-                        new RestoreService(reads, audit))
-                .mount(table);
     }
 
     /** Mounts the raw keys, over REST and gRPC. */
@@ -417,7 +405,8 @@ public final class AttuneNode implements AutoCloseable {
                 renewal.firstEndMillis(),
                 backups.map(BackupSchedule::state).orElse(MemberHealth.Backups.NONE),
                 Optional.of(secretKeys.keys().fingerprints()),
-                restoredClients.countRefusingHosts());
+                restoredClients.countRefusingHosts(),
+                core.measureMemory());
     }
 
     private void renewTls() throws IOException {

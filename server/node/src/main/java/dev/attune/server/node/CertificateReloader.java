@@ -58,7 +58,7 @@ final class CertificateReloader {
     /** Looks now and then. */
     void start(NodeThreads threads) {
         if (all.isEmpty()) return;
-        Runnable aside = () -> threads.readers().execute(this::look);
+        Runnable aside = () -> threads.workers().execute(this::look);
         threads.timer().scheduleWithFixedDelay(aside, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -70,7 +70,7 @@ final class FacadeListeners {
     }
 
     private void follow(AnonymousToken token) {
-        Runnable aside = () -> threads.readers().execute(token::readAgain);
+        Runnable aside = () -> threads.workers().execute(token::readAgain);
         threads.timer().scheduleWithFixedDelay(aside, TOKEN_SECONDS, TOKEN_SECONDS, TimeUnit.SECONDS);
     }
 

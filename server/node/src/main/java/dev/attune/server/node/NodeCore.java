@@ -10,6 +10,7 @@ import dev.attune.consensus.MemberId;
 import dev.attune.consensus.MembershipChange;
 import dev.attune.consensus.ReplicatedLog;
 import dev.attune.consensus.StateMachine;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.metrics.Histogram;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
@@ -44,6 +45,7 @@ import dev.attune.transport.PeerTransport;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,6 +58,7 @@ import java.util.function.Supplier;
 /** The replicated part of a node, without its network listener: what every protocol is a layer over. */
 public final class NodeCore implements AutoCloseable {
     private static final long HASH_CHECK_SECONDS = 15;
+    private static final Duration RECENT = Duration.ofMinutes(5);
 
     private final StateHost host;
     private final ReplicatedLog log;
@@ -287,6 +290,14 @@ public final class NodeCore implements AutoCloseable {
 
     MemberHealth.Upkeep upkeep() {
         return upkeep.get();
+    }
+
+    MemberHealth.Memory measureMemory() {
+        List<String> full = host.memory().shares().stream()
+                .filter(share -> share.refusedWithin(RECENT))
+                .map(MemoryShare::name)
+                .toList();
+        return new MemberHealth.Memory((int) (100 * host.indexBytes() / FullHeapRule.indexBytesMax()), full);
     }
 
     NodeThreads threads() {

@@ -26,7 +26,7 @@ final class NotificationWiring {
         NotificationLoop loop = new NotificationLoop(
                 new NotificationLoop.Dependencies(
                         core.keyspace(),
-                        core.threads().readers(),
+                        core.threads().workers(),
                         () -> core.status().isLeader(),
                         clock),
                 sender,

@@ -2,12 +2,16 @@ package dev.attune.server.node;
 
 import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.centre.audit.Audit;
+import dev.attune.centre.audit.AuditLog;
 import dev.attune.centre.audit.AuditTrail;
 import dev.attune.centre.bulk.BulkFileRoutes;
 import dev.attune.centre.bulk.BulkFileService;
 import dev.attune.centre.changes.ChangeRoutes;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.changes.SecretRoutes;
+import dev.attune.centre.cluster.ClusterService;
+import dev.attune.centre.cluster.RebalanceService;
+import dev.attune.centre.cluster.RestoreService;
 import dev.attune.centre.drafts.DraftRoutes;
 import dev.attune.centre.drafts.DraftService;
 import dev.attune.centre.events.EventRoutes;
@@ -39,8 +43,13 @@ import dev.attune.centre.timeline.TimelineRoutes;
 import dev.attune.centre.timeline.TimelineService;
 import dev.attune.http.RouteTable;
 import dev.attune.server.api.AuditRoutes;
+import dev.attune.server.api.ClusterRoutes;
 import dev.attune.server.membership.LeaderTasks;
+import dev.attune.server.session.SessionBalancer;
+import dev.attune.server.session.SessionRoutes;
+import dev.attune.server.session.SessionServices;
 import java.time.Clock;
+import java.util.concurrent.TimeUnit;
 
 /** Puts the services of the configuration centre together over one keyspace. */
 final class ServiceWiring {
@@ -68,6 +77,11 @@ final class ServiceWiring {
         InstanceService fleet = new InstanceService(instances, new ImpactAnalyzer(core.keyspace()), files);
         new InstanceRoutes(fleet).mount(table);
         new CheckRoutes(files, fleet, clock).mount(table);
+        new ClusterRoutes(
+                        new ClusterService(core.cluster(), new AuditLog(reads, audit)),
+                        new RestoreService(reads, audit),
+                        new RebalanceService(reads, audit))
+                .mount(table);
         new GrayRoutes(files).mount(table);
         SettingsService settings = new SettingsService(reads, audit);
         new SettingsRoutes(settings).mount(table);
@@ -100,14 +114,19 @@ final class ServiceWiring {
             RolloutParts rollouts,
             FileService files) {
         SubscriptionService subscriptions = new SharedSubscriptions(
-                core.keyspace(),
-                core.threads().readers(),
-                secrets,
-                core.host().memory().files());
+                core.keyspace(), core.threads().workers(), secrets, core.host().memory());
         new EventRoutes(new Notices(core.keyspace())).mount(table);
         new SseRoutes(subscriptions, instances::follows).mount(table);
         new ParticipantRoutes(subscriptions, instances, rollouts.voters()).mount(table);
         new EffectiveRoutes(subscriptions, files).mount(table);
         return subscriptions;
+    }
+
+    /** Mounts the SDK's sessions, and rebalances them on request. */
+    static void mountSessions(RouteTable table, NodeCore core, SessionServices services, SessionRoutes.Gate gate) {
+        SessionRoutes sessions = new SessionRoutes(services, gate);
+        sessions.mount(table);
+        SessionBalancer balancer = new SessionBalancer(new KeyspaceClient(core.keyspace()), core.cluster(), sessions);
+        core.threads().timer().scheduleWithFixedDelay(balancer::runRound, 0, 1, TimeUnit.SECONDS);
     }
 }

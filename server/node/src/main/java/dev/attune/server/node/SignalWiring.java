@@ -51,7 +51,7 @@ final class SignalWiring {
         this.signals = new SignalNode(new SignalNode.Dependencies(
                 core.keyspace(),
                 transport,
-                core.threads().readers(),
+                core.threads().workers(),
                 core.threads().timer(),
                 core::status,
                 clock,
@@ -68,7 +68,7 @@ final class SignalWiring {
     RolloutParts createRollouts(FileWrites writes, Instances instances, Audit audit) {
         RolloutNode.Dependencies dependencies = new RolloutNode.Dependencies(
                 core.keyspace(),
-                core.threads().readers(),
+                core.threads().workers(),
                 core.threads().timer(),
                 () -> core.status().isLeader(),
                 clock);
@@ -83,11 +83,11 @@ final class SignalWiring {
     TuningWiring createTuning(FileWrites writes, RolloutParts rollouts, Audit audit) {
         return new TuningWiring(new TuningWiring.Dependencies(
                 core.keyspace(),
-                core.threads().readers(),
+                core.threads().workers(),
                 writes,
                 rollouts.service(),
                 audit,
-                new LeaderSignals(signals.signals(), core.threads().readers(), clock),
+                new LeaderSignals(signals.signals(), core.threads().workers(), clock),
                 core::status,
                 clock));
     }
@@ -103,7 +103,7 @@ final class SignalWiring {
         leader.every(
                 1,
                 new ExternalQueryPoller(
-                        signals.signals(), prometheus, alerts, core.threads().readers(), clock)::pollDue);
+                        signals.signals(), prometheus, alerts, core.threads().workers(), clock)::pollDue);
         new Scraper(
                         signals,
                         () -> core.status().isLeader(),
@@ -113,7 +113,7 @@ final class SignalWiring {
                 new KeyspaceClient(core.keyspace()),
                 signals.signals(),
                 rollouts::active,
-                core.threads().readers(),
+                core.threads().workers(),
                 clock);
         leader.every(1, new CanaryAnalyzer(dependencies, guards, rolloutTimes)::look);
     }

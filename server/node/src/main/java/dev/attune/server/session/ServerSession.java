@@ -16,6 +16,7 @@ import dev.attune.centre.subscribe.SubscriptionMessage;
 import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.subscribe.SubscriptionSink;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
@@ -30,9 +31,11 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.MalformedException;
 import dev.attune.store.CommandResult;
 import dev.attune.store.WatchSpec;
+import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.internal.http.WebSocketInternal;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,6 +63,7 @@ final class ServerSession implements ClientFrame.Handler {
 
     private static final short STATUS_MALFORMED = 1007;
     private static final short STATUS_POLICY = 1008;
+    private static final short STATUS_TRY_LATER = 1013;
 
     private final SessionServices services;
     private final SessionRoutes.Gate gate;
@@ -99,8 +103,19 @@ final class ServerSession implements ClientFrame.Handler {
         this.notices = new TopologyNotices(services.topology(), outbox, socket.subProtocol());
     }
 
-    void start() {
-        socket.binaryMessageHandler(this::message);
+    /** @param onClose runs when the connection has closed */
+    void start(Runnable onClose) {
+        MemoryShare requests = services.memory().requests();
+        InboundMeter meter = new InboundMeter(
+                requests,
+                () -> socket.close(STATUS_TRY_LATER, requests.refusal().getMessage()));
+        Channel channel = ((WebSocketInternal) socket).channelHandlerContext().channel();
+        channel.pipeline().addFirst(meter);
+        channel.closeFuture().addListener(gone -> onClose.run());
+        socket.binaryMessageHandler(message -> {
+            meter.reset();
+            message(message);
+        });
         socket.textMessageHandler(text -> socket.close(STATUS_MALFORMED, "text message (expected: binary)"));
         socket.exceptionHandler(gone -> end());
         socket.endHandler(gone -> end());
@@ -111,6 +126,13 @@ final class ServerSession implements ClientFrame.Handler {
                             SessionProtocol.PREDECESSORS_ID, ErrorCode.FAILED_PRECONDITION, ids, 0))));
         notices.sendDue(false);
         outbox.add(ServerFrameCodec.encode(services.hello().get()));
+    }
+
+    /** Closes the session if it serves instances, and returns their number. Callable from any thread. */
+    int closeToRebalance() {
+        int instances = present.size();
+        if (instances > 0) socket.close(STATUS_TRY_LATER, "rebalancing: connect to another node");
+        return instances;
     }
 
     private void end() {

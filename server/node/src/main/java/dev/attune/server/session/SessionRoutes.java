@@ -5,7 +5,10 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.session.SessionProtocol;
 import io.vertx.core.Vertx;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +18,8 @@ public final class SessionRoutes implements Routes {
     private final SessionServices services;
     private final Gate gate;
     private final List<String> subprotocols;
+    // The oldest session is first.
+    private final Set<ServerSession> open = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /**
      * Decides who is served.
@@ -47,11 +52,17 @@ public final class SessionRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.webSocket(new RouteTable.WebSocketRoute(
-                SessionProtocol.PATH,
-                Permission.KNOWN,
-                "openSession",
-                subprotocols,
-                (socket, principal) ->
-                        new ServerSession(services, gate, socket, principal, Vertx.currentContext()).start()));
+                SessionProtocol.PATH, Permission.KNOWN, "openSession", subprotocols, (socket, principal) -> {
+                    var session = new ServerSession(services, gate, socket, principal, Vertx.currentContext());
+                    open.add(session);
+                    session.start(() -> open.remove(session));
+                }));
+    }
+
+    /** Closes the oldest sessions that serve instances, until this many instances are disconnected. Returns their number. */
+    long closeOldest(long instances) {
+        long closed = 0;
+        for (ServerSession each : List.copyOf(open)) if (closed < instances) closed += each.closeToRebalance();
+        return closed;
     }
 }

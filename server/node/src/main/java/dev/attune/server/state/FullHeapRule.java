@@ -1,8 +1,13 @@
 package dev.attune.server.state;
 
+import dev.attune.config.release.FileKeys;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ConfigCodec;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
+import dev.attune.model.wire.Decoder;
 import dev.attune.store.Command;
 import dev.attune.store.Store;
 import java.util.List;
@@ -15,6 +20,10 @@ import java.util.stream.Stream;
 public final class FullHeapRule {
     // Caches, buffers and what a node holds without any key.
     private static final long OTHER_BYTES = 64L << 20;
+    // The part of the limit that rollbacks, settings and logins may take in addition.
+    private static final int RESERVE_DIVISOR = 20;
+    // Leases take about 250 bytes each, and up to an eighth of what the index may take.
+    private static final int INDEX_BYTES_PER_LEASE = 2_000;
 
     private final StateHost host;
     private final long indexBytesMax;
@@ -32,14 +41,37 @@ public final class FullHeapRule {
 
     /** Refuses with {@code NO_SPACE} what there is no room for. */
     public void check(Command command) {
+        if (command instanceof Command.GrantLease) checkLeaseCount();
         if (host.indexBytes() < indexBytesMax || !(command instanceof Command.Mutate mutate)) return;
         // What only deletes is taken with its audit record.
         if (!FullDiskRule.adds(command) || !host.inspect(store -> createsKey(mutate.operation(), store))) return;
+        if (host.indexBytes() < indexBytesMax + indexBytesMax / RESERVE_DIVISOR && !writesContent(mutate.operation()))
+            return;
         throw new AttuneException(
                 ErrorCode.NO_SPACE,
                 "the leader's heap has no room for more keys, releases or audit records: their index takes all of its "
                         + (indexBytesMax >> 20)
-                        + " MB. Raise ATTUNE_HEAP on one node after another");
+                        + " MB. Raise ATTUNE_HEAP on one node after another, or retain fewer releases and audit records and compact");
+    }
+
+    private void checkLeaseCount() {
+        long max = indexBytesMax / INDEX_BYTES_PER_LEASE;
+        if (host.inspect(Store::leaseCount) >= max)
+            throw new AttuneException(
+                    ErrorCode.NO_SPACE,
+                    "The leader's heap has no room for more than " + max
+                            + " leases. Revoke unused leases, or raise ATTUNE_HEAP.");
+    }
+
+    /** Returns whether the operation writes a raw key, or a release that is not a rollback. */
+    private static boolean writesContent(Operation operation) {
+        if (operation instanceof Operation.Txn txn)
+            return Stream.of(txn.then(), txn.otherwise()).flatMap(List::stream).anyMatch(FullHeapRule::writesContent);
+        if (!(operation instanceof Operation.Put put)) return false;
+        if (!SystemKeys.isSystem(put.key())) return true;
+        return FileKeys.all().contains(put.key())
+                && !FileKeys.parse(put.key()).isPointer()
+                && ConfigCodec.readRelease(new Decoder(put.value()), 1).kind() != ReleaseKind.ROLLBACK;
     }
 
     private static boolean createsKey(Operation operation, Store store) {

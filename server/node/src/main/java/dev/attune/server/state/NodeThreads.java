@@ -1,16 +1,22 @@
 package dev.attune.server.state;
 
+import io.vertx.core.Context;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 
 /** The threads of one node besides those of the engine, the transport and the listener. */
 public final class NodeThreads implements AutoCloseable {
+    private static final long HEAP_BYTES_PER_LARGE_THREAD = 400L << 20;
+
     private final ScheduledThreadPoolExecutor timer;
     private final ExecutorService readers;
+    private final ExecutorService workers;
+    private final ExecutorService largeResults;
     private final ScheduledExecutorService backups;
 
     public NodeThreads(String node) {
@@ -18,7 +24,10 @@ public final class NodeThreads implements AutoCloseable {
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         backups = Executors.newSingleThreadScheduledExecutor(factory("attune-backup-" + node));
         int count = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
-        readers = Executors.newFixedThreadPool(count, factory("attune-read-" + node));
+        readers = Executors.newFixedThreadPool(count, factory("attune-read-" + node, ReaderThread::new));
+        workers = Executors.newFixedThreadPool(count, factory("attune-work-" + node));
+        int large = (int) Math.max(1, Math.min(count, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LARGE_THREAD));
+        largeResults = Executors.newFixedThreadPool(large, factory("attune-large-results-" + node));
     }
 
     /** Short periodic work; must not block. */
@@ -26,9 +35,24 @@ public final class NodeThreads implements AutoCloseable {
         return timer;
     }
 
-    /** Reads of the state that waited for something. */
+    /** Returns the threads for small reads of the state that waited for something. */
     public ExecutorService readers() {
         return readers;
+    }
+
+    /** Returns the threads for parsing, validation, subscriptions and metrics. */
+    public ExecutorService workers() {
+        return workers;
+    }
+
+    /** Returns the threads that read and encode large results. Their number limits the memory that such work takes at once. */
+    public ExecutorService largeResults() {
+        return largeResults;
+    }
+
+    /** Returns whether small requests wait for the calling thread, so that it must not do large work. */
+    public static boolean servesSmallRequests() {
+        return Thread.currentThread() instanceof ReaderThread || Context.isOnEventLoopThread();
     }
 
     /** Long work on another disk. Its thread starts when it is first needed. */
@@ -42,14 +66,26 @@ public final class NodeThreads implements AutoCloseable {
         backups.shutdown();
         timer.shutdown();
         readers.shutdown();
+        workers.shutdown();
+        largeResults.shutdown();
     }
 
     private static ThreadFactory factory(String name) {
+        return factory(name, Thread::new);
+    }
+
+    private static ThreadFactory factory(String name, BiFunction<Runnable, String, Thread> create) {
         AtomicInteger count = new AtomicInteger();
         return work -> {
-            Thread thread = new Thread(work, name + "-" + count.incrementAndGet());
+            Thread thread = create.apply(work, name + "-" + count.incrementAndGet());
             thread.setDaemon(true);
             return thread;
         };
+    }
+
+    private static final class ReaderThread extends Thread {
+        ReaderThread(Runnable work, String name) {
+            super(work, name);
+        }
     }
 }

@@ -28,8 +28,9 @@ public final class StateHost implements StateMachine, AutoCloseable {
     private volatile long revision;
     private volatile long appliedIndex;
     private volatile long indexBytes;
+    private volatile long requestIndexBytes;
     private volatile boolean leading;
-    private final MemoryBudget memory = MemoryBudget.ofHeap(this::indexBytes);
+    private final MemoryBudget memory = MemoryBudget.ofHeap(() -> indexBytes + requestIndexBytes);
 
     /** Takes ownership of the store. */
     public StateHost(Store store) {
@@ -42,6 +43,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         appliedIndex = store.appliedIndex();
         revision = store.revision();
         indexBytes = store.indexBytes();
+        requestIndexBytes = store.requestIndexBytes();
     }
 
     /** Hears of what happens to the state. Called on an engine thread: must not block. */

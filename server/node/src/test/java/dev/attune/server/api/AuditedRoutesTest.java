@@ -75,6 +75,7 @@ final class AuditedRoutesTest {
             Map.entry("memberAdd", "member.add"),
             Map.entry("memberPromote", "member.promote"),
             Map.entry("memberRemove", "member.remove"),
+            Map.entry("clusterRebalance", "cluster.rebalance"),
             Map.entry("leaderTransfer", "leader.transfer"),
             Map.entry("putAuditSettings", "audit.settings"),
             Map.entry("putHistorySettings", "history.settings"),
@@ -298,6 +299,7 @@ final class AuditedRoutesTest {
         // Recorded although each is refused: there is only one member.
         as.call("POST", "/api/v1/cluster/members/n7/promote", "");
         as.call("DELETE", "/api/v1/cluster/members/n7", "");
+        as.done("POST", "/api/v1/cluster/rebalance", "");
         as.call("POST", "/api/v1/cluster/transfer", "{\"to\":\"n7\"}");
         as.call("POST", "/api/v1/cluster/members", "{\"id\":\"n8\",\"peerAddress\":\"127.0.0.1:1\"}");
     }

@@ -83,7 +83,8 @@ final class ScriptedSubscriptions implements SubscriptionService {
     }
 
     @Override
-    public CompletableFuture<EffectiveFiles> effective(Principal caller, InstanceSpec instance) {
+    public <T> CompletableFuture<T> effective(
+            Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode) {
         throw new UnsupportedOperationException();
     }
 

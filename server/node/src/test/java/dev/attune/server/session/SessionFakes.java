@@ -29,7 +29,8 @@ final class SessionFakes {
         }
 
         @Override
-        public CompletableFuture<EffectiveFiles> effective(Principal caller, InstanceSpec instance) {
+        public <T> CompletableFuture<T> effective(
+                Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode) {
             throw new UnsupportedOperationException();
         }
     };

@@ -5,11 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.centre.audit.Audit;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.consensus.StateMachine;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ConfigCodec;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Release;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.wire.Encoder;
 import dev.attune.store.Command;
 import dev.attune.store.CommandCodec;
 import dev.attune.store.InMemoryRevisionStore;
@@ -21,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class FullHeapRuleTest {
-    private static final long INDEX_BYTES_MAX = 10_000;
+    private static final long INDEX_BYTES_MAX = 20_000;
     private static final Operation RECORD = new Audit(Clock.systemUTC()).record("ada", "file.delete", "a", "");
 
     private final StateHost host = new StateHost(Store.open(new InMemoryRevisionStore()));
@@ -61,6 +68,36 @@ final class FullHeapRuleTest {
         write(new Command.Compact(host.revision()));
 
         assertThatCode(() -> rule.check(all(put("new")))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void full_rollbacksAndSettingsUseTheReserve() {
+        Command rollback = all(release(ReleaseKind.ROLLBACK), RECORD);
+        assertThatThrownBy(() -> rule.check(all(release(ReleaseKind.NORMAL), RECORD)))
+                .hasMessageContaining("no room");
+        assertThatCode(() -> rule.check(rollback)).doesNotThrowAnyException();
+
+        for (int i = 0; host.indexBytes() < INDEX_BYTES_MAX * 105 / 100; i++)
+            write(all(Operation.Put.of(EnvironmentSettings.key("env" + i), Bytes.EMPTY), RECORD));
+
+        assertThatThrownBy(() -> rule.check(rollback)).hasMessageContaining("no room");
+    }
+
+    @Test
+    void leases_areLimited() {
+        for (int id = 1; id <= 10; id++) write(new Command.GrantLease(id, 1_000));
+        Command another = new Command.GrantLease(11, 1_000);
+
+        assertThatThrownBy(() -> rule.check(another)).hasMessageContaining("10 leases");
+        write(new Command.RevokeLease(1));
+        assertThatCode(() -> rule.check(another)).doesNotThrowAnyException();
+    }
+
+    private static Operation release(ReleaseKind kind) {
+        Release release = new Release(2, kind, "ada", "", 1, 1, 1, "0".repeat(64), "0".repeat(32), Bytes.EMPTY);
+        return Operation.Put.of(
+                FileKeys.release(new Coordinate("prod", "orders", "default", "a.yaml"), 2),
+                ConfigCodec.write(new Encoder(), release).toBytes());
     }
 
     private void write(Command command) {

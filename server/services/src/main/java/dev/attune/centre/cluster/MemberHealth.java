@@ -38,10 +38,11 @@ public record MemberHealth(
             long certificateEndsMillis,
             Backups backups,
             Optional<List<String>> secretKeys,
-            int refusingHosts) {
+            int refusingHosts,
+            Memory memory) {
         /** For a witness, or a version that does not report its encryption keys. */
         public Upkeep(long clockMillis, String notReady, long certificateEndsMillis, Backups backups) {
-            this(clockMillis, notReady, certificateEndsMillis, backups, Optional.empty(), 0);
+            this(clockMillis, notReady, certificateEndsMillis, backups, Optional.empty(), 0, Memory.UNKNOWN);
         }
 
         /** The value of {@code notReady} while a member recovers its log and has no vote. */
@@ -60,5 +61,19 @@ public record MemberHealth(
      */
     public record Backups(long everyMillis, long newestMillis, String problem) {
         public static final Backups NONE = new Backups(0, 0, "");
+    }
+
+    /**
+     * How close a member is to the limits of its heap.
+     *
+     * @param indexPercent the size of the key index, as a percentage of its limit
+     * @param fullShares the shares of the memory budget that recently refused, dropped or evicted something
+     */
+    public record Memory(int indexPercent, List<String> fullShares) {
+        public static final Memory UNKNOWN = new Memory(0, List.of());
+
+        public Memory {
+            fullShares = List.copyOf(fullShares);
+        }
     }
 }

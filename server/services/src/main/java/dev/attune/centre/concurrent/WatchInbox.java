@@ -1,12 +1,13 @@
 package dev.attune.centre.concurrent;
 
 import dev.attune.centre.keyspace.Keyspace;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.kv.Event;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSink;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
@@ -20,12 +21,21 @@ public final class WatchInbox implements WatchSink {
 
     private final OrderedExecutor lane;
     private final BiConsumer<WatchInbox, WatchMessage> handler;
-    private final AtomicLong waiting = new AtomicLong();
+    private final MemoryShare memory;
+    // One instance, so that the inbox waits in the share only once.
+    private final Runnable wake = this::resumeIfRefused;
     private final AtomicBoolean refused = new AtomicBoolean();
     private final AtomicReference<Keyspace.Watch> watch = new AtomicReference<>();
 
+    /** Creates an inbox with a limit of its own, for a follower that exists once per node. */
     public WatchInbox(OrderedExecutor lane, BiConsumer<WatchInbox, WatchMessage> handler) {
+        this(lane, new MemoryShare("updates", () -> BYTES_MAX), handler);
+    }
+
+    /** Creates one of many inboxes that share a limit. */
+    public WatchInbox(OrderedExecutor lane, MemoryShare memory, BiConsumer<WatchInbox, WatchMessage> handler) {
         this.lane = lane;
+        this.memory = memory;
         this.handler = handler;
     }
 
@@ -37,18 +47,15 @@ public final class WatchInbox implements WatchSink {
 
     @Override
     public boolean offer(WatchMessage message) {
-        if (waiting.get() >= BYTES_MAX) {
-            refused.set(true);
-            // The lane may have emptied the inbox between the look and the mark; then nobody would resume.
-            if (waiting.get() >= BYTES_MAX) return false;
-        }
         long size = size(message);
-        waiting.addAndGet(size);
+        Reservation held = memory.reservation();
+        while (!held.tryResize(size)) {
+            refused.set(true);
+            if (!memory.hasRoomOrWait(size, wake)) return false;
+        }
         lane.execute(() -> {
-            try {
+            try (held) {
                 handler.accept(this, message);
-            } finally {
-                if (waiting.addAndGet(-size) < BYTES_MAX / 2) resumeIfRefused();
             }
         });
         return true;

@@ -7,6 +7,7 @@ import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -59,6 +60,7 @@ final class ApplicationFollower {
     private final ApplicationReader reader;
     private final Secrets secrets;
     private final FileCache cache;
+    private final MemoryBudget memory;
     private final OrderedExecutor lane;
 
     // All below: lane only.
@@ -101,7 +103,9 @@ final class ApplicationFollower {
             Keyspace keyspace,
             Executor workers,
             Secrets secrets,
-            FileCache cache) {
+            FileCache cache,
+            MemoryBudget memory) {
+        this.memory = memory;
         this.cache = cache;
         this.environment = environment;
         this.application = application;
@@ -127,13 +131,20 @@ final class ApplicationFollower {
         lane.execute(() -> {
             View view = views.get(subscriber.key);
             try {
-                if (view != null && subscriber.started && subscriber.behind)
+                if (view != null && subscriber.started && subscriber.behind && isWorthOffering(view, subscriber))
                     subscriber.catchUp(view.complete(state, subscriber));
             } catch (AttuneException e) {
                 subscriber.end(e.code(), String.valueOf(e.getMessage()));
             }
             direct(subscriber);
         });
+    }
+
+    /** Building a large update takes seconds, so one that was refused is not built again before there is memory to send it. */
+    private boolean isWorthOffering(View view, Subscriber subscriber) {
+        if (subscriber.isClosed()) return false;
+        return view.hasComplete(state, subscriber)
+                || memory.responses().mayQueue(0, subscriber.refusedBytes, subscriber.wake);
     }
 
     void direct(Subscriber subscriber, Directive directive) {
@@ -240,7 +251,7 @@ final class ApplicationFollower {
         state.dropOthers(present, loaded.revision());
         applications = loaded.applications();
         moved(loaded.revision());
-        WatchInbox box = new WatchInbox(lane, this::handle);
+        WatchInbox box = new WatchInbox(lane, memory.updates(), this::handle);
         inbox = box;
         // One watch for everything keeps the order of revisions, so nobody sees a file without what it imports.
         KeyRange range = applications.size() == 1

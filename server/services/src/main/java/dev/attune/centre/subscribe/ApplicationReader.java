@@ -7,14 +7,12 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -23,17 +21,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /** Reads an application's current files, and those of the applications they import from, out of the keyspace. */
 final class ApplicationReader {
-    private static final int RELEASES_AT_ONCE = 4;
 
     private final KeyspaceClient reads;
     private final FileCache cache;
+    private final LongConsumer admit;
     private final String environment;
     private final String application;
 
     ApplicationReader(Keyspace keyspace, FileCache cache, String environment, String application) {
+        this(keyspace, cache, environment, application, bytes -> {});
+    }
+
+    /** @param admit receives the parsed size of a load after each file, and throws to end it */
+    ApplicationReader(Keyspace keyspace, FileCache cache, String environment, String application, LongConsumer admit) {
+        this.admit = admit;
         this.cache = cache;
         this.reads = new KeyspaceClient(keyspace);
         this.environment = environment;
@@ -109,7 +114,7 @@ final class ApplicationReader {
     private CompletableFuture<Result> releases(Loading loading) {
         while (!loading.missing.isEmpty()) {
             CompletableFuture<Void> step = CompletableFuture.supplyAsync(
-                            () -> someReleases(loading), cache.executorFor(loading.bytes, Runnable::run))
+                            () -> loadNextRelease(loading), cache.executorFor(loading.bytes, Runnable::run))
                     .thenCompose(read -> read);
             // A loop where reads complete at once, so that many files do not make a deep stack.
             if (!step.isDone() || step.isCompletedExceptionally()) return step.thenCompose(done -> releases(loading));
@@ -117,21 +122,18 @@ final class ApplicationReader {
         return nextApplication(loading);
     }
 
-    private CompletableFuture<Void> someReleases(Loading loading) {
-        List<ApplicationState.Held> some = new ArrayList<>();
-        while (some.size() < RELEASES_AT_ONCE && !loading.missing.isEmpty()) some.add(loading.missing.removeFirst());
-        List<Bytes> keys = some.stream()
-                .map(each -> FileKeys.release(each.file(), each.release()))
-                .toList();
-        return reads.keys(keys, ReadLevel.atLeast(loading.revision)).thenAccept(found -> {
-            for (int i = 0; i < keys.size(); i++) {
-                KeyValue each = found.get(i);
-                Found file = loading.files.get(some.get(i).file());
-                if (each != null && file != null)
-                    loading.add(
-                            file, some.get(i).release(), parse(file.file, file.pointer, StoredRelease.decode(each)));
-            }
-        });
+    private CompletableFuture<Void> loadNextRelease(Loading loading) {
+        ApplicationState.Held next = loading.missing.removeFirst();
+        return reads.one(FileKeys.release(next.file(), next.release()), ReadLevel.atLeast(loading.revision))
+                .thenAccept(found -> {
+                    Found file = loading.files.get(next.file());
+                    if (found.isPresent() && file != null)
+                        loading.add(
+                                file,
+                                next.release(),
+                                parse(file.file, file.pointer, StoredRelease.decode(found.get())));
+                    admit.accept(loading.bytes);
+                });
     }
 
     /** Parses a release into the cache. */
@@ -140,7 +142,7 @@ final class ApplicationReader {
         return new Loaded(ParsedRelease.of(file, pointer, stored), cache, () -> reread(file, pointer, number));
     }
 
-    // A stale read waits for nothing, and this node had the release before.
+    // A stale read waits for no other member, and this node had the release before.
     private ParsedRelease reread(Coordinate file, Pointer pointer, long number) {
         KeyValue stored = reads.one(FileKeys.release(file, number), ReadLevel.STALE)
                 .join()

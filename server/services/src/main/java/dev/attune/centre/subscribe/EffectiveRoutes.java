@@ -45,11 +45,9 @@ public final class EffectiveRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> effective(Request request) {
-        return subscriptions
-                .effective(request.principal(), FileRequests.instance(request))
-                .thenCompose(found -> findTuned(request.principal(), found)
-                        .thenApply(tuned ->
-                                Reply.json(200, toResponse(found, tuned)).revision(found.revision())));
+        return subscriptions.effective(request.principal(), FileRequests.instance(request), found -> findTuned(
+                        request.principal(), found)
+                .thenApply(tuned -> Reply.json(200, toResponse(found, tuned)).revision(found.revision())));
     }
 
     private CompletableFuture<Map<Coordinate, List<TunedKey>>> findTuned(Principal caller, EffectiveFiles found) {

@@ -11,7 +11,7 @@ import dev.attune.centre.secrets.SecretReadLog;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.release.Lookup;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
@@ -19,6 +19,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Placeholders;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +44,7 @@ public final class SharedSubscriptions implements SubscriptionService {
     private final Secrets secrets;
     private final SecretReadLog secretReads;
     private final FileCache cache;
+    private final MemoryBudget memory;
     private final Executor workers;
     private final Executor later;
     private final Semaphore lingering = new Semaphore(LINGERING_MAX);
@@ -61,11 +63,11 @@ public final class SharedSubscriptions implements SubscriptionService {
      * @param secrets opens secret values for those who may read them
      */
     public SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets) {
-        this(keyspace, workers, secrets, MemoryBudget.ofHeap().files());
+        this(keyspace, workers, secrets, MemoryBudget.ofHeap());
     }
 
-    /** @param memory the share that parsed files and updates are evicted from when it is full */
-    public SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets, MemoryShare memory) {
+    /** @param memory limits parsed files and the updates that are made of them */
+    public SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets, MemoryBudget memory) {
         this(
                 keyspace,
                 workers,
@@ -75,8 +77,9 @@ public final class SharedSubscriptions implements SubscriptionService {
     }
 
     /** @param later ends the following of an application whose last subscriber has gone; never on the calling thread */
-    SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets, MemoryShare memory, Executor later) {
-        this.cache = new FileCache(memory);
+    SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets, MemoryBudget memory, Executor later) {
+        this.cache = new FileCache(memory.files());
+        this.memory = memory;
         this.later = later;
         this.secrets = secrets;
         this.secretReads = new SecretReadLog(new KeyspaceClient(keyspace), new Audit(Clock.systemUTC()));
@@ -124,7 +127,8 @@ public final class SharedSubscriptions implements SubscriptionService {
         caller.requireReadable(environment, application, Set.of());
         ViewKey view = new ViewKey(
                 Lookup.order(instance.cluster(), instance.dataCentre()), Set.of(), new Reader(caller.rights(), true));
-        return new ApplicationReader(keyspace, cache, environment, application)
+        Reservation held = memory.responses().reservation();
+        return createCountedReader(instance, held)
                 .loadAt(revision)
                 .thenCompose(read -> CompletableFuture.supplyAsync(
                         () -> {
@@ -135,15 +139,30 @@ public final class SharedSubscriptions implements SubscriptionService {
                                     caller, Secrets.findReads(environment, application, update, caller.rights()));
                             return revealed;
                         },
-                        cache.executorFor(read.parsedBytes(), workers)));
+                        cache.executorFor(read.parsedBytes(), workers)))
+                .whenComplete((done, failure) -> held.close());
     }
 
     @Override
-    public CompletableFuture<EffectiveFiles> effective(Principal caller, InstanceSpec instance) {
+    public <T> CompletableFuture<T> effective(
+            Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode) {
         caller.require(List.of(Verb.READ), instance.environment(), instance.application(), "");
-        return new ApplicationReader(keyspace, cache, instance.environment(), instance.application())
+        Reservation held = memory.responses().reservation();
+        return createCountedReader(instance, held)
                 .load(Set.of(), Set.of())
-                .thenApply(read -> effective(read, instance, caller));
+                .thenCompose(read -> CompletableFuture.supplyAsync(
+                        () -> encode.apply(effective(read, instance, caller)),
+                        cache.executorFor(read.parsedBytes(), workers)))
+                .thenCompose(encoded -> encoded)
+                .whenComplete((done, failure) -> held.close());
+    }
+
+    /** Returns a reader for one request, which stops at the first file that does not fit in the memory for responses. */
+    private ApplicationReader createCountedReader(InstanceSpec instance, Reservation held) {
+        return new ApplicationReader(keyspace, cache, instance.environment(), instance.application(), bytes -> {
+            cache.admitUpdate(instance.application(), bytes);
+            if (!held.tryResize(bytes)) throw memory.responses().refusal();
+        });
     }
 
     private EffectiveFiles effective(ApplicationReader.Result read, InstanceSpec instance, Principal caller) {
@@ -153,7 +172,10 @@ public final class SharedSubscriptions implements SubscriptionService {
         CanarySelection selection = state.selection(instance);
         Contents contents = state.contents(view, selection);
         List<EffectiveFiles.EffectiveFile> files = new ArrayList<>();
-        for (FileContent content : state.complete(view, selection).files()) {
+        Map<Coordinate, String> layerNames = new HashMap<>();
+        for (String name : state.names()) {
+            FileContent content = contents.of(name).orElse(null);
+            if (content == null) continue;
             Coordinate file =
                     new Coordinate(instance.environment(), instance.application(), content.cluster(), content.file());
             if (!rights.allows(Verb.READ, file)) continue;
@@ -164,8 +186,10 @@ public final class SharedSubscriptions implements SubscriptionService {
                         key,
                         secrets.reveal(file, resolved.text(), rights),
                         value.layer().file(),
-                        value.layer().file() + "@" + value.layer().release(),
-                        new TreeSet<>(resolved.unresolved()),
+                        layerNames.computeIfAbsent(
+                                value.layer().file(),
+                                source -> source + "@" + value.layer().release()),
+                        resolved.unresolved().isEmpty() ? Set.of() : new TreeSet<>(resolved.unresolved()),
                         Secrets.isMasked(file, resolved.text(), rights)));
             }));
             Map<String, String> values = content.keys();
@@ -184,7 +208,7 @@ public final class SharedSubscriptions implements SubscriptionService {
     }
 
     private ApplicationFollower follower(Application name) {
-        return new ApplicationFollower(name.environment, name.application, keyspace, workers, secrets, cache);
+        return new ApplicationFollower(name.environment, name.application, keyspace, workers, secrets, cache, memory);
     }
 
     /** Clients that poll are back at once, and the application would be read and parsed anew for each request. */

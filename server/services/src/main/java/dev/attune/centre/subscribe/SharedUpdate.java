@@ -83,6 +83,13 @@ public final class SharedUpdate implements SubscriptionMessage {
         return made;
     }
 
+    /** Returns the size of the largest encoded form that was made so far. */
+    long encodedBytes() {
+        Bytes binary = encoded;
+        Bytes json = text;
+        return Math.max(binary == null ? 0 : binary.size(), json == null ? 0 : json.size());
+    }
+
     /** Estimates the memory of this update, with one encoded form. */
     long bytes() {
         return update.files().stream().mapToLong(SharedUpdate::bytesOf).sum();

@@ -25,6 +25,10 @@ final class Subscriber implements SubscriptionService.Subscription {
     boolean started;
     // Lane only. True while its sink has refused and it is owed the newest complete state.
     boolean behind;
+    // Lane only. The encoded size of the update that its sink refused last.
+    long refusedBytes;
+    // One instance, so that the subscriber waits for memory only once.
+    final Runnable wake = this::resume;
     // Lane only. Directives that it has not been sent yet, one of each rollout.
     final Map<Long, Directive> owed = new TreeMap<>();
 
@@ -45,7 +49,7 @@ final class Subscriber implements SubscriptionService.Subscription {
 
     /** Offers the next update; what is refused is owed as a complete state. */
     void tell(SharedUpdate update) {
-        if (!closed && !behind) behind = !offer(update);
+        if (!behind) catchUp(update);
     }
 
     /** Offers what a rollout asks; returns whether it is gone. */
@@ -54,8 +58,10 @@ final class Subscriber implements SubscriptionService.Subscription {
     }
 
     /** Offers what it is owed. */
-    void catchUp(SharedUpdate complete) {
-        if (!closed) behind = !offer(complete);
+    void catchUp(SharedUpdate update) {
+        if (closed) return;
+        behind = !offer(update);
+        if (behind) refusedBytes = update.encodedBytes();
     }
 
     void end(ErrorCode code, String message) {

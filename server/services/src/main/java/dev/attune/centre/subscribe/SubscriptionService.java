@@ -30,8 +30,13 @@ public interface SubscriptionService {
      */
     CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision);
 
-    /** What an instance would get at the moment, and for each key which layer gives it, without being that instance. */
-    CompletableFuture<EffectiveFiles> effective(Principal caller, InstanceSpec instance);
+    /**
+     * Finds what an instance would get, and the layer that each key comes from.
+     *
+     * @param encode makes the response; the files count against the memory budget until it completes
+     */
+    <T> CompletableFuture<T> effective(
+            Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode);
 
     /**
      * What a subscriber wants.

@@ -71,6 +71,12 @@ final class View {
                 .orElseThrow();
     }
 
+    /** Returns whether {@link #complete} is cached. */
+    boolean hasComplete(ApplicationState state, Subscriber member) {
+        FileCache.Slot<Optional<SharedUpdate>> slot = made.get(state.selection(member.instance));
+        return slot != null && slot.get() != null;
+    }
+
     Optional<SharedUpdate> since(ApplicationState state, Subscriber member, long earlier) {
         if (made.size() > RESUMES_MAX) stateMoved();
         Resume from = new Resume(state.selection(member.instance), earlier);
@@ -82,6 +88,8 @@ final class View {
         Map<CanarySelection, Optional<SharedUpdate>> changes = new HashMap<>();
         for (Subscriber member : List.copyOf(members))
             try {
+                // It gets the complete state when it has room again.
+                if (member.behind || member.isClosed()) continue;
                 changes.computeIfAbsent(
                                 state.selection(member.instance),
                                 each -> state.changes(key, each, names, earlier).map(this::shared))

@@ -16,6 +16,7 @@ import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.cluster.ClusterOperations;
 import dev.attune.centre.cluster.ClusterService;
 import dev.attune.centre.cluster.Member;
+import dev.attune.centre.cluster.RebalanceService;
 import dev.attune.centre.cluster.RestoreService;
 import dev.attune.centre.drafts.DraftService;
 import dev.attune.centre.events.Notices;
@@ -151,6 +152,7 @@ final class ServicesTest {
                 ChangeService.class,
                 ClusterService.class,
                 RestoreService.class,
+                RebalanceService.class,
                 RolloutService.class,
                 BulkFileService.class,
                 TokenService.class,
@@ -199,6 +201,7 @@ final class ServicesTest {
         RolloutParts rollouts = new RolloutParts(given, writes, instances, audit, GuardCheck.NONE);
         rollouts(rollouts.rollouts());
         cluster(new ClusterService(willing(), new AuditLog(reads, audit)));
+        matrix.row("RebalanceService.start/1", Permission.ADMIN, new RebalanceService(reads, audit)::start);
         matrix.row("RestoreService.accept/1", Permission.ADMIN, new RestoreService(reads, audit)::accept);
         keys(new KeyService(store, new OneLease(), audit));
         matrix.row(
@@ -343,7 +346,10 @@ final class ServicesTest {
         SubscriptionService.Wish wish = new SubscriptionService.Wish(INSTANCE, Set.of(), false, 0);
         matrix.row("SubscriptionService.subscribe/2", Set.of(Verb.READ), by -> subscriptions.subscribe(by, wish));
         matrix.row("SubscriptionService.asOf/3", Set.of(Verb.READ), by -> subscriptions.asOf(by, INSTANCE, 1));
-        matrix.row("SubscriptionService.effective/2", Set.of(Verb.READ), by -> subscriptions.effective(by, INSTANCE));
+        matrix.row(
+                "SubscriptionService.effective/3",
+                Set.of(Verb.READ),
+                by -> subscriptions.effective(by, INSTANCE, CompletableFuture::completedFuture));
     }
 
     private void fleet(InstanceService fleet) {

@@ -10,7 +10,9 @@ import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileWrites;
 import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.centre.secrets.Secrets;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,9 +37,10 @@ final class FileCacheTest {
     private final ExecutorService workers = Executors.newFixedThreadPool(2);
     private final StoreKeyspace keyspace = new StoreKeyspace();
     private final FileService files = new FileService(new FileWrites(keyspace, Clock.systemUTC()));
-    private final MemoryShare share = new MemoryShare("files", () -> LIMIT);
+    private final MemoryBudget memory = new MemoryBudget(() -> 5 * LIMIT);
+    private final MemoryShare share = memory.files();
     private final SharedSubscriptions subscriptions =
-            new SharedSubscriptions(keyspace, workers, Secrets.none(), share, never -> {});
+            new SharedSubscriptions(keyspace, workers, Secrets.none(), memory, never -> {});
 
     @AfterEach
     void close() {
@@ -71,6 +75,27 @@ final class FileCacheTest {
                         .update()
                         .files())
                 .hasSize(1);
+    }
+
+    @Test
+    void refusedUpdate_isNotBuiltAgainBeforeThereIsMemoryToSendIt() {
+        publish("app", 3);
+        AtomicInteger offers = new AtomicInteger();
+        Reservation others = memory.responses().reserve(memory.responses().limit());
+        var stalled = subscriptions
+                .subscribe(ADA, new SubscriptionService.Wish(InstanceSpec.of("s", "prod", "app"), Set.of(), true, 0))
+                .apply(message -> ((SharedUpdate) message).encoded().size() > 0 && offers.incrementAndGet() > 1);
+        await().atMost(Duration.ofMinutes(1)).until(() -> offers.get() == 1);
+        publish("app", 4);
+        first("app", Set.of("f3.properties"));
+
+        stalled.resume();
+        // Served after the resumption, by the same follower.
+        first("app", Set.of("f3.properties"));
+
+        assertThat(offers).hasValue(1);
+        others.close();
+        await().atMost(Duration.ofMinutes(1)).until(() -> offers.get() == 2);
     }
 
     private void publish(String application, int count) {

@@ -51,8 +51,8 @@ final class SharedSubscriptionsTest {
     private final StoreKeyspace keyspace = new StoreKeyspace();
     private final FileService files = new FileService(new FileWrites(keyspace, Clock.systemUTC()));
     private final Queue<Runnable> later = new ConcurrentLinkedQueue<>();
-    private final SharedSubscriptions subscriptions = new SharedSubscriptions(
-            keyspace, workers, Secrets.none(), MemoryBudget.ofHeap().files(), later::add);
+    private final SharedSubscriptions subscriptions =
+            new SharedSubscriptions(keyspace, workers, Secrets.none(), MemoryBudget.ofHeap(), later::add);
 
     @AfterEach
     void close() {

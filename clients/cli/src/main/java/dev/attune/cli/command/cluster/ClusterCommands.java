@@ -56,6 +56,7 @@ public final class ClusterCommands {
         cluster.addSubcommand("promote", new Promote(context));
         cluster.addSubcommand("remove", new Remove(context));
         cluster.addSubcommand("transfer", new Transfer(context));
+        cluster.addSubcommand("rebalance", new Rebalance(context));
         cluster.addSubcommand("snapshot", snapshot);
         cluster.addSubcommand("accept-restore", new AcceptRestore(context));
         cluster.addSubcommand("compact", new Compact(context));
@@ -432,6 +433,17 @@ public final class ClusterCommands {
                     answer,
                     () ->
                             "Applications switch to this cluster when they next connect. To find those that do not: attune cluster doctor");
+            return 0;
+        }
+    }
+
+    @Command(description = "Move applications from busy nodes to the others, for example after a rolling restart.")
+    record Rebalance(CommandContext context) implements Callable<Integer> {
+        @Override
+        public Integer call() {
+            context.answer(
+                    context.client().call(ApiRequest.of("POST", BASE + "/rebalance")),
+                    () -> "Rebalancing has started and takes up to two minutes. To follow it: attune cluster members");
             return 0;
         }
     }

@@ -42,4 +42,10 @@ public record CoreOptions(
         return new CoreOptions(
                 self, electionMillis, Math.max(1, electionMillis / 10), 4096, 8 << 20, 1 << 20, 1 << 16, 16 << 20);
     }
+
+    /** Returns these options with other sizes of the window and the cache. */
+    public CoreOptions withBytes(long window, long cache) {
+        return new CoreOptions(
+                self, electionMillis, heartbeatMillis, windowSlots, window, messageBytes, cacheSlots, cache);
+    }
 }

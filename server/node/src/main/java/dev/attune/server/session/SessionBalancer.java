@@ -1,0 +1,73 @@
+package dev.attune.server.session;
+
+import dev.attune.centre.cluster.ClusterOperations;
+import dev.attune.centre.cluster.MemberHealth;
+import dev.attune.centre.cluster.RebalanceService;
+import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.consensus.LogStatus;
+import dev.attune.consensus.MemberId;
+import dev.attune.model.kv.KeyValue;
+import java.util.HashMap;
+import java.util.IntSummaryStatistics;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Closes a few sessions per round while this node serves more instances than the average, after an administrator requested it. The SDK
+ * reconnects to another of its endpoints. Thread-safe.
+ */
+public final class SessionBalancer {
+    private static final int ROUNDS_MAX = 120;
+    private static final int STEP_DIVISOR = 20;
+    private static final double TOLERANCE = 1.05;
+
+    private final KeyspaceClient keys;
+    private final ClusterOperations cluster;
+    private final SessionRoutes sessions;
+    private final AtomicBoolean running = new AtomicBoolean();
+    // Guarded by running.
+    private long requestRevision = -1;
+    private int roundsLeft;
+    private long closed;
+
+    public SessionBalancer(KeyspaceClient keys, ClusterOperations cluster, SessionRoutes sessions) {
+        this.keys = keys;
+        this.cluster = cluster;
+        this.sessions = sessions;
+    }
+
+    /** Runs one round, unless the last one is still running. Called once a second. */
+    public void runRound() {
+        if (!running.compareAndSet(false, true)) return;
+        keys.one(RebalanceService.REQUEST, ReadLevel.STALE)
+                .thenCompose(request -> {
+                    long revision = request.map(KeyValue::modRevision).orElse(0L);
+                    if (requestRevision >= 0 && revision > requestRevision) {
+                        roundsLeft = ROUNDS_MAX;
+                        closed = 0;
+                    }
+                    requestRevision = revision;
+                    if (roundsLeft == 0) return CompletableFuture.<Void>completedFuture(null);
+                    roundsLeft--;
+                    return cluster.health().thenAccept(this::closeSurplus);
+                })
+                .whenComplete((done, failure) -> running.set(false));
+    }
+
+    private void closeSurplus(Map<MemberId, MemberHealth> health) {
+        LogStatus log = cluster.status().log();
+        Map<MemberId, MemberHealth> serving = new HashMap<>(health);
+        serving.keySet().retainAll(log.membership().keepers());
+        serving.values().removeIf(each -> !each.upkeep().notReady().isEmpty());
+        MemberHealth own = serving.get(log.self());
+        if (own == null) return;
+        IntSummaryStatistics all =
+                serving.values().stream().mapToInt(MemberHealth::instances).summaryStatistics();
+        long surplus = own.instances() - (long) Math.ceil(all.getAverage() * TOLERANCE);
+        // Clients that know only this node come back to it, and must not be disconnected in every round.
+        long count = Math.min(Math.min(surplus, all.getSum() - closed), own.instances() / STEP_DIVISOR + 1);
+        if (count > 0) closed += sessions.closeOldest(count);
+    }
+}

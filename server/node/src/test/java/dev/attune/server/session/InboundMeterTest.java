@@ -1,0 +1,30 @@
+package dev.attune.server.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.http.memory.MemoryShare;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import org.junit.jupiter.api.Test;
+
+final class InboundMeterTest {
+    private final MemoryShare share = new MemoryShare("requests", () -> 1_000_000);
+
+    @Test
+    void arrivingMessages_areCounted_andTheOneThatDoesNotFitClosesItsConnection() {
+        InboundMeter meter = new InboundMeter(share, share::countRefusal);
+        EmbeddedChannel first = new EmbeddedChannel(meter);
+        EmbeddedChannel second = new EmbeddedChannel(new InboundMeter(share, share::countRefusal));
+
+        first.writeInbound(Unpooled.wrappedBuffer(new byte[300_000]));
+        second.writeInbound(Unpooled.wrappedBuffer(new byte[150_000]));
+        assertThat(second.isOpen()).isTrue();
+        second.writeInbound(Unpooled.wrappedBuffer(new byte[150_000]));
+
+        assertThat(second.isOpen()).isFalse();
+        assertThat(share.refused()).isOne();
+        assertThat(share.used()).isEqualTo(600_000);
+        meter.reset();
+        assertThat(share.used()).isZero();
+    }
+}

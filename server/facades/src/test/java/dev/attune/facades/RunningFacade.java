@@ -128,7 +128,8 @@ public final class RunningFacade implements AutoCloseable {
         return new ClusterView(
                 "n1",
                 leaderKnown ? Optional.of("n2") : Optional.empty(),
-                List.of(new ClusterView.Peer("n1", "n1:7421", false), new ClusterView.Peer("n2", "n2:7421", false)));
+                List.of(new ClusterView.Peer("n1", "n1:7421", false), new ClusterView.Peer("n2", "n2:7421", false)),
+                keyspace.revision());
     }
 
     private static Path secretKeys(Path directory) throws IOException {

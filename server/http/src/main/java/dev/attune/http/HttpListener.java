@@ -83,6 +83,7 @@ public final class HttpListener implements AutoCloseable {
         // An upgrade to WebSocket takes the connection's own close handler away; the channel stays the same.
         ((ConnectionBase) connection).channel().closeFuture().addListener(gone -> bounded.closed(peer));
         if (!fits) connection.close();
+        else if (!table.facadeOf("/").exact()) AuthorityFilter.install(connection);
     }
 
     /**
@@ -122,10 +123,18 @@ public final class HttpListener implements AutoCloseable {
                 replies.refuse(raw, Reply.empty(204));
                 return;
             }
+            String path = raw.path() == null ? "" : raw.path();
+            if (table.cleansPaths()) {
+                path = PathCleaner.encodeSemicolons(path);
+                Reply redirect = PathCleaner.findRedirect(path, raw.query());
+                if (redirect != null) {
+                    replies.refuse(raw, redirect);
+                    return;
+                }
+            }
             Facade facade = table.facadeOf(raw.path());
             Map<String, String> query = facade.query(raw.query() == null ? "" : raw.query());
-            RouteTable.Resolution found =
-                    table.resolve(raw.method().name(), facade.segments(raw.path() == null ? "" : raw.path()));
+            RouteTable.Resolution found = table.resolve(raw.method().name(), facade.segments(path));
             Route route = found.route();
             if (route != null) measure(raw, route);
             Reply refusal = route == null ? notRouted(raw, found.methods()) : BodyReader.refusal(raw, route);

@@ -28,6 +28,7 @@ public final class RouteTable {
     private final List<Facade> facades = new ArrayList<>(List.of(Facade.api(Credential.BEARER)));
     private @Nullable Supplier<AttuneException> refusal;
     private CorsPolicy cors = CorsPolicy.NONE;
+    private boolean cleansPaths;
 
     /** Adds a route; two with the same operation id, or the same method and path, are a bug. */
     public RouteTable add(Route route) {
@@ -69,6 +70,16 @@ public final class RouteTable {
     public RouteTable cors(CorsPolicy policy) {
         cors = policy;
         return this;
+    }
+
+    /** Accepts semicolons in paths, and redirects paths with empty or dot segments instead of refusing them. */
+    public RouteTable cleanPaths() {
+        cleansPaths = true;
+        return this;
+    }
+
+    boolean cleansPaths() {
+        return cleansPaths;
     }
 
     CorsPolicy cors() {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Consul's keys and values: the raw keys that REST, gRPC and etcd's clients see. */
 public final class Consul implements ForeignProtocol {
     private static final String DATACENTER = "datacenter";
+    private static final long SAMPLE_MILLIS = 250;
 
     @Override
     public String name() {
@@ -38,14 +39,22 @@ public final class Consul implements ForeignProtocol {
     @Override
     public SortedMap<Integer, RouteTable> serve(Map<String, String> settings, Services services) {
         RouteTable table = new RouteTable()
-                .facade(new Facade("consul", "/", false, Credential.token(Consul::token), Consul::told));
+                .cleanPaths()
+                .facade(new Facade("consul", "/", false, Credential.token(Consul::token), Consul::rewriteError));
         String datacenter = settings.getOrDefault(DATACENTER, "dc1");
         ConsulParameters checked = new ConsulParameters(table, datacenter);
         ConsulStatusRoutes status = new ConsulStatusRoutes(services.host(), datacenter);
         status.mount(checked);
-        new ConsulKvRoutes(services.keys(), services.streams(), status).mount(checked);
-        new TxnRoutes(services.keys(), status).mount(checked);
-        new ConsulSessionRoutes(services.keys(), status).mount(checked);
+        RevisionClock clock =
+                new RevisionClock( System::nanoTime);
+        services.vertx().setPeriodic(SAMPLE_MILLIS, tick -> {
+            clock.sample(services.host().cluster().get().revision());
+            status.sample();
+        });
+        ConsulTxnRunner transactions = new ConsulTxnRunner(services.keys(), new LockChecker(services.keys(), clock));
+        new ConsulKvRoutes(services.keys(), services.streams(), transactions, status).mount(checked);
+        new TxnRoutes(transactions, status).mount(checked);
+        new ConsulSessionRoutes(services.keys(), services.streams(), status).mount(checked);
         new NotServed(name()).mount(table);
         return new TreeMap<>(Map.of(0, table));
     }
@@ -57,8 +66,8 @@ public final class Consul implements ForeignProtocol {
         return Credential.bearer(request.getHeader("Authorization"));
     }
 
-    /** Consul tells failures as text, with 403 for whoever may not. */
-    private static Reply told(Reply problem, @Nullable String contentType) {
+    /** Consul reports errors as plain text, and uses 403 also for a missing token. */
+    private static Reply rewriteError(Reply problem, @Nullable String contentType) {
         JsonNode document = Json.tree(problem.body());
         int status = document.path("status").asInt();
         String reason = document.path("detail").asText();

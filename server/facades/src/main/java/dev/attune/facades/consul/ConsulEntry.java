@@ -5,7 +5,6 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
-import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -27,28 +26,21 @@ record ConsulEntry(KeyValue stored, String flags, String session, long lockIndex
     private static final Bytes LOCKED = Bytes.utf8("\0locked");
 
     static Bytes flags(Bytes key) {
-        return joined(key, FLAGS);
+        return key.concat(FLAGS);
     }
 
     static Bytes holder(Bytes key) {
-        return joined(key, HOLDER);
+        return key.concat(HOLDER);
     }
 
-    /** Written at each lock, so that its version counts them. */
+    /** Returns the key that holds the LockIndex. Earlier versions wrote no value and counted by its version. */
     static Bytes locked(Bytes key) {
-        return joined(key, LOCKED);
+        return key.concat(LOCKED);
     }
 
     /** The key and what lies behind it. */
     static KeyRange range(Bytes key) {
-        return new KeyRange(key, joined(key, Bytes.wrap(new byte[] {1})));
-    }
-
-    private static Bytes joined(Bytes key, Bytes more) {
-        ByteArrayOutputStream all = new ByteArrayOutputStream(key.size() + more.size());
-        all.writeBytes(key.unsafeArray());
-        all.writeBytes(more.unsafeArray());
-        return Bytes.wrap(all.toByteArray());
+        return new KeyRange(key, key.concat(Bytes.wrap(new byte[] {1})));
     }
 
     /** The entries of a range that was read whole, in order. */
@@ -71,8 +63,20 @@ record ConsulEntry(KeyValue stored, String flags, String session, long lockIndex
         if (behind.key().equals(holder(key)))
             return new ConsulEntry(stored, flags, behind.value().toUtf8(), lockIndex, modifyIndex);
         if (behind.key().equals(locked(key)))
-            return new ConsulEntry(stored, flags, session, behind.version(), modifyIndex);
+            return new ConsulEntry(stored, flags, session, readLockIndex(behind), modifyIndex);
         return null;
+    }
+
+    private static long readLockIndex(KeyValue locked) {
+        String value = locked.value().toUtf8();
+        return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : locked.version();
+    }
+
+    /** Returns the key or prefix. Refuses a zero byte, with which a client could name the flags or the lock of another key. */
+    static Bytes requireValidName(Bytes key) {
+        for (int i = 0; i < key.size(); i++)
+            if (key.at(i) == 0) throw ConsulReplies.invalid("Invalid key (expected: no zero byte)");
+        return key;
     }
 
     private static boolean isBehind(Bytes key) {

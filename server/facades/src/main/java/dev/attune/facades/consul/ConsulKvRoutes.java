@@ -11,31 +11,34 @@ import dev.attune.http.LiveStreams;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
-import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
+import dev.attune.store.WatchSpec;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Keys below {@code /v1/kv/}. */
 final class ConsulKvRoutes {
     static final int VALUE_BYTES_MAX = 512 << 10;
 
     private static final String KEY = "/v1/kv/{key*}";
+    // Only the first event of a revision is needed, however many it has.
+    private static final int FRAGMENT_BYTES = 1 << 20;
 
     private final KeyService keys;
     private final LiveStreams streams;
     private final ConsulReader reader;
+    private final ConsulTxnRunner transactions;
     private final ConsulStatusRoutes status;
 
-    ConsulKvRoutes(KeyService keys, LiveStreams streams, ConsulStatusRoutes status) {
+    ConsulKvRoutes(KeyService keys, LiveStreams streams, ConsulTxnRunner transactions, ConsulStatusRoutes status) {
+        this.transactions = transactions;
         this.streams = streams;
         this.keys = keys;
         this.reader = new ConsulReader(keys);
@@ -48,9 +51,7 @@ final class ConsulKvRoutes {
                 .query("keys", "names only")
                 .query("separator", "names up to this")
                 .query("seperator", "the same, as older clients write it")
-                .query("raw", "the value alone")
-                .query("index", "waits for what is newer")
-                .query("wait", "how long"));
+                .query("raw", "the value alone"));
         table.add(Route.put(KEY, Permission.WRITE_KEYS, "consulPutKey", this::put)
                 .query("flags", "a number that belongs to the key")
                 .query("cas", "only when this is its ModifyIndex; 0 only when it is new")
@@ -62,15 +63,18 @@ final class ConsulKvRoutes {
                 .query("cas", "only when this is its ModifyIndex"));
     }
 
+    private static Bytes prefix(Request request) {
+        return ConsulEntry.requireValidName(request.pathBytes("key"));
+    }
+
     private static Bytes key(Request request) {
-        Bytes key = request.pathBytes("key");
+        Bytes key = prefix(request);
         if (key.isEmpty()) throw ConsulReplies.invalid("Missing key name");
         return key;
     }
 
     private CompletableFuture<Reply> get(Request request) {
-        KeyRange range =
-                readsPrefix(request) ? KeyRange.prefix(request.pathBytes("key")) : ConsulEntry.range(key(request));
+        KeyRange range = readsPrefix(request) ? KeyRange.prefix(prefix(request)) : ConsulEntry.range(key(request));
         return query(request, range).thenApply(found -> {
             Reply reply = request.query("keys").isPresent()
                     ? names(request, found.entries())
@@ -94,7 +98,7 @@ final class ConsulKvRoutes {
     }
 
     private static Reply names(Request request, List<ConsulEntry> found) {
-        String prefix = request.pathBytes("key").toUtf8();
+        String prefix = prefix(request).toUtf8();
         if (found.isEmpty() && !prefix.isEmpty()) return Reply.empty(404);
         String separator =
                 request.query("separator").or(() -> request.query("seperator")).orElse("");
@@ -109,21 +113,22 @@ final class ConsulKvRoutes {
 
     private CompletableFuture<ConsulReader.Found> query(Request request, KeyRange range) {
         Principal caller = request.principal();
-        ReadLevel level = request.query("stale").isPresent() ? ReadLevel.STALE : ReadLevel.LINEARIZABLE;
-        Waits waits = Waits.of(request);
-        if (waits.index() == 0) return read(request, range, level);
+        ReadLevel level = ConsulParameters.parseReadLevel(request);
+        BlockingQuery query = BlockingQuery.parse(request);
+        if (query.index() == 0) return read(request, range, level);
         Operation.Range names = Operation.Range.of(range).withView(Operation.View.KEYS_ONLY);
         return reader.read(caller, names, readsPrefix(request), ReadLevel.STALE).thenCompose(before -> {
             boolean missing = before.entries().isEmpty();
-            if (!missing && before.index() > waits.index()) return read(request, range, level);
+            if (!missing && before.index() > query.index()) return read(request, range, level);
             // As in Consul, a missing key has the index of all keys, so any change ends the wait.
             KeyRange watched = missing && caller.may(Permission.READ) ? KeyRange.all() : range;
             // An existing key is known to be unchanged up to the read, so the wait does not need older history.
-            Waits rest = missing ? waits : new Waits(Math.max(waits.index(), before.revision()), waits.atMost());
-            return LongWaits.park(request, streams, Changed.after(keys, caller, watched, rest), 0L)
+            long known = missing ? query.index() : Math.max(query.index(), before.revision());
+            WatchSpec spec = new WatchSpec(watched, known + 1, false, true, true, false, FRAGMENT_BYTES);
+            return LongWaits.park(request, streams, query.awaitChange(keys.watch(caller, spec)), 0L)
                     .thenCompose(changed -> changed > 0
                             ? readChange(request, range, changed)
-                            : read(request, range, level).thenApply(found -> keepIndex(found, missing, waits.index())));
+                            : read(request, range, level).thenApply(found -> keepIndex(found, missing, query.index())));
         });
     }
 
@@ -145,80 +150,77 @@ final class ConsulKvRoutes {
     }
 
     private CompletableFuture<Reply> put(Request request) {
-        Bytes key = key(request);
-        Optional<String> cas = request.query("cas");
-        Optional<String> acquire = request.query("acquire");
-        Optional<String> release = request.query("release");
-        if (cas.isPresent() ? acquire.isPresent() || release.isPresent() : acquire.isPresent() && release.isPresent())
-            throw ConsulReplies.invalid("Conflicting flags: cas, acquire, release");
-        String flags = Writes.flags(request.query("flags").orElse(ConsulEntry.NO_FLAGS));
-        if (acquire.isEmpty() && release.isEmpty()) {
-            List<Operation> writes = Writes.putKeepingLock(key, request.body(), flags);
-            if (cas.isPresent()) return compareAndWrite(request, key, writes, false);
-            return run(request, Writes.unlessSame(key, request.body(), flags, writes));
-        }
-        ConsulSession session = ConsulSession.parse(acquire.or(() -> release).orElseThrow());
-        List<Operation> writes = Writes.put(key, request.body(), flags);
-        return run(
-                        request,
-                        acquire.isPresent()
-                                ? Writes.acquire(key, session, writes)
-                                : Writes.release(key, session, writes))
-                .exceptionally(ConsulReplies.ifSessionEnded(
-                        ConsulReplies.text(500, "invalid session \"" + session.id() + "\"")));
+        List<String> modes = Stream.of("cas", "acquire", "release")
+                .filter(name -> request.query(name).isPresent())
+                .toList();
+        if (modes.size() > 1) throw ConsulReplies.invalid("Conflicting flags: " + String.join(", ", modes));
+        TxnStep.Verb verb =
+                switch (String.join("", modes)) {
+                    case "cas" -> TxnStep.Verb.CAS;
+                    case "acquire" -> TxnStep.Verb.LOCK;
+                    case "release" -> TxnStep.Verb.UNLOCK;
+                    default -> TxnStep.Verb.SET;
+                };
+        TxnStep step = new TxnStep(
+                verb,
+                key(request),
+                request.body(),
+                ConsulParameters.parseFlags(request.query("flags").orElse(ConsulEntry.NO_FLAGS)),
+                parseCas(request),
+                request.query("acquire").or(() -> request.query("release")).orElse(""));
+        return verb == TxnStep.Verb.SET ? set(request, step) : run(request, step);
     }
 
-    /** Runs the writes if {@code cas} is the key's ModifyIndex. For a key that was ever locked, only a read can find that index. */
-    private CompletableFuture<Reply> compareAndWrite(
-            Request request, Bytes key, List<Operation> writes, boolean resultIfMissing) {
-        Principal caller = request.principal();
-        long index = index(request);
-        List<Compare> neverLocked = List.of(Compare.modRevisionIs(key, index), Compare.absent(ConsulEntry.locked(key)));
-        Operation.Range read = Operation.Range.of(ConsulEntry.range(key));
-        return keys.write(caller, null, new Operation.Txn(neverLocked, writes, List.of(read)))
-                .thenCompose(done -> {
-                    OperationResult.Txn first = ConsulReader.result(done, OperationResult.Txn.class);
-                    if (first.succeeded()) return Reply.json(200, true).now();
-                    return reader.toEntries(caller, first.results(), done.revision())
-                            .thenCompose(entries -> {
-                                ConsulEntry entry = entries.isEmpty() ? null : entries.get(0);
-                                if (entry == null && resultIfMissing)
-                                    return Reply.json(200, true).now();
-                                if (index != (entry == null ? 0 : entry.modifyIndex()))
-                                    return Reply.json(200, false).now();
-                                long written =
-                                        entry == null ? 0 : entry.stored().modRevision();
-                                List<Compare> unchanged =
-                                        List.of(Compare.modRevisionIs(key, written), Writes.hasSameHolder(key, entry));
-                                return run(request, new Operation.Txn(unchanged, writes, List.of()));
-                            });
-                });
+    /** Writes a key that is not locked without reading it first. As in Consul, an equal value keeps its index. */
+    private CompletableFuture<Reply> set(Request request, TxnStep step) {
+        Bytes flagsKey = ConsulEntry.flags(step.key());
+        Bytes flags = Bytes.utf8(step.flags());
+        boolean hasFlags = !step.flags().equals(ConsulEntry.NO_FLAGS);
+        Operation unlessEqual = new Operation.Txn(
+                List.of(
+                        Compare.valueIs(step.key(), step.value()),
+                        hasFlags ? Compare.valueIs(flagsKey, flags) : Compare.absent(flagsKey)),
+                List.of(),
+                List.of(
+                        Operation.Put.of(step.key(), step.value()),
+                        hasFlags ? Operation.Put.of(flagsKey, flags) : Operation.Delete.of(flagsKey)));
+        Operation unlessLocked = new Operation.Txn(
+                List.of(Compare.absent(ConsulEntry.holder(step.key()))), List.of(unlessEqual), List.of());
+        return keys.write(request.principal(), null, unlessLocked)
+                .thenCompose(done ->
+                        ConsulReader.result(done, OperationResult.Txn.class).succeeded()
+                                ? Reply.json(200, true).now()
+                                : run(request, step));
     }
 
-    private static long index(Request request) {
-        try {
-            return Long.parseUnsignedLong(request.query("cas").orElse(""));
-        } catch (NumberFormatException e) {
-            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "Invalid cas", e);
-        }
+    private static long parseCas(Request request) {
+        return ConsulParameters.parseIndex("cas", request.query("cas").orElse("0"));
     }
 
     private CompletableFuture<Reply> delete(Request request) {
-        if (request.query("recurse").isPresent()) {
-            if (request.query("cas").isPresent()) throw ConsulReplies.invalid("Conflicting flags: recurse, cas");
-            KeyRange all = KeyRange.prefix(request.pathBytes("key"));
-            return run(request, new Operation.Txn(List.of(), List.of(new Operation.Delete(all, false)), List.of()));
+        boolean recurses = request.query("recurse").isPresent();
+        if (request.query("cas").isPresent()) {
+            if (recurses) throw ConsulReplies.invalid("Conflicting flags: recurse, cas");
+            return run(
+                    request,
+                    new TxnStep(
+                            TxnStep.Verb.DELETE_CAS,
+                            key(request),
+                            Bytes.EMPTY,
+                            ConsulEntry.NO_FLAGS,
+                            parseCas(request),
+                            ""));
         }
-        Bytes key = key(request);
-        Operation delete = new Operation.Delete(ConsulEntry.range(key), false);
-        if (request.query("cas").isEmpty())
-            return run(request, new Operation.Txn(List.of(), List.of(delete), List.of()));
-        return compareAndWrite(request, key, List.of(delete), true);
+        KeyRange range = recurses ? KeyRange.prefix(prefix(request)) : ConsulEntry.range(key(request));
+        return keys.write(request.principal(), null, new Operation.Delete(range, false))
+                .thenApply(done -> Reply.json(200, true));
     }
 
-    private CompletableFuture<Reply> run(Request request, Operation.Txn txn) {
-        return keys.write(request.principal(), null, txn)
-                .thenApply(done ->
-                        Reply.json(200, done.result() instanceof OperationResult.Txn result && Writes.took(result)));
+    private CompletableFuture<Reply> run(Request request, TxnStep step) {
+        return transactions
+                .run(request.principal(), List.of(step), ReadLevel.LINEARIZABLE)
+                .thenApply(outcome -> outcome.errors().containsValue(step.describeInvalidSession())
+                        ? ConsulReplies.text(500, step.describeInvalidSession())
+                        : Reply.json(200, outcome.errors().isEmpty()));
     }
 }

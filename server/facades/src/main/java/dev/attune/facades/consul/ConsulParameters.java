@@ -1,14 +1,17 @@
 package dev.attune.facades.consul;
 
+import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Adds routes that refuse the parameters which Consul applies to every call and Attune cannot apply. */
+/** Adds routes that apply or refuse the parameters which all of Consul's calls share. */
 final class ConsulParameters {
     private static final List<String> UNSUPPORTED = List.of("peer", "sameness-group", "filter");
 
@@ -28,6 +31,10 @@ final class ConsulParameters {
                 .query("partition", "the admin partition")
                 .query("stale", "allows a stale read")
                 .query("consistent", "requires a linearizable read")
+                .query("max_stale", "limits the age of a stale read")
+                .query("cached", "allows a cached response")
+                .query("pretty", "indents the JSON")
+                .query("wait", "the timeout of a blocking query")
                 .query("index", "waits for a change after this index");
         for (String name : UNSUPPORTED) checked = checked.query(name, "not supported");
         table.add(checked);
@@ -45,13 +52,40 @@ final class ConsulParameters {
         for (String name : UNSUPPORTED)
             if (!request.query(name).orElse("").isEmpty())
                 throw ConsulReplies.invalid("Attune does not support the parameter " + name);
-        if (request.query("stale").isPresent() && request.query("consistent").isPresent())
-            throw ConsulReplies.invalid("Cannot specify ?stale with ?consistent, conflicting semantics.");
-        // Consul ignores the index of a write too.
-        boolean cannotBlock = route.method().equals("GET") && !route.query().containsKey("index");
-        if (cannotBlock && !request.query("index").orElse("").matches("0*"))
-            throw ConsulReplies.invalid("Attune supports blocking queries only for keys");
-        return route.handler().handle(request);
+        for (String name : List.of("stale", "cached"))
+            if (request.query(name).isPresent() && request.query("consistent").isPresent())
+                throw ConsulReplies.invalid("Cannot specify ?" + name + " with ?consistent, conflicting semantics.");
+        CompletableFuture<Reply> reply = route.handler().handle(request);
+        if (request.query("pretty").isEmpty()
+                || (route.query().containsKey("raw") && request.query("raw").isPresent())) return reply;
+        return reply.thenApply(ConsulReplies::indent);
+    }
+
+    /** Returns the consistency of a read. A linearizable read satisfies every {@code max_stale}. */
+    static ReadLevel parseReadLevel(Request request) {
+        String ageMax = request.query("max_stale").orElse("");
+        boolean limited =
+                !ageMax.isEmpty() && !GoDuration.parse("max_stale", ageMax).isZero();
+        return request.query("stale").isPresent() && !limited ? ReadLevel.STALE : ReadLevel.LINEARIZABLE;
+    }
+
+    /** Parses an index. One that no revision can reach is lowered, so that the next revision does not overflow. */
+    static long parseIndex(String name, String text) {
+        long index = parseUnsigned(name, text);
+        return index < 0 ? Long.MAX_VALUE - 1 : Math.min(index, Long.MAX_VALUE - 1);
+    }
+
+    /** Returns flags in their stored form, an unsigned 64-bit decimal number. */
+    static String parseFlags(String text) {
+        return Long.toUnsignedString(parseUnsigned("flags", text));
+    }
+
+    private static long parseUnsigned(String name, String text) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException e) {
+            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "Invalid " + name, e);
+        }
     }
 
     /** Refuses any namespace or partition other than the default one. */

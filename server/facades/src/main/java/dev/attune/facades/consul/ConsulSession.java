@@ -17,17 +17,19 @@ record ConsulSession(long lease, boolean deletes) {
     private static final long LEASE_MARKER = 0x2c_0501;
     private static final int RANDOM_BITS = 40;
 
+    /** A session that is never created. */
+    static final ConsulSession UNKNOWN = new ConsulSession(LEASE_MARKER << (RANDOM_BITS + 1), false);
+
     /** Returns a session with a new lease id. */
     static ConsulSession generate(boolean deletes) {
         long kind = (LEASE_MARKER << 1) | (deletes ? 1 : 0);
         return new ConsulSession(
-                (kind << RANDOM_BITS) | ThreadLocalRandom.current().nextLong(1L << RANDOM_BITS), deletes);
+                (kind << RANDOM_BITS) | ThreadLocalRandom.current().nextLong(1, 1L << RANDOM_BITS), deletes);
     }
 
-    /** Returns the session of a lease, or nothing if the lease's id does not mark it as a session. */
-    static Optional<ConsulSession> findByLease(long lease) {
-        long kind = lease >>> RANDOM_BITS;
-        return kind >>> 1 == LEASE_MARKER ? Optional.of(new ConsulSession(lease, (kind & 1) == 1)) : Optional.empty();
+    /** Returns whether the session's settings are stored. Earlier versions created only a lease, with an unmarked id. */
+    boolean hasSettings() {
+        return lease >>> (RANDOM_BITS + 1) == LEASE_MARKER;
     }
 
     /** Returns the session with this id, or nothing for a UUID that Attune did not issue. */
@@ -35,7 +37,7 @@ record ConsulSession(long lease, boolean deletes) {
         try {
             UUID uuid = UUID.fromString(id);
             long kind = uuid.getMostSignificantBits();
-            if (kind != DELETES && kind != RELEASES) return Optional.empty();
+            if ((kind != DELETES && kind != RELEASES) || uuid.getLeastSignificantBits() == 0) return Optional.empty();
             return Optional.of(new ConsulSession(uuid.getLeastSignificantBits(), kind == DELETES));
         } catch (IllegalArgumentException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "Invalid session", e);

@@ -1,73 +1,57 @@
 package dev.attune.facades.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.centre.keys.KeyService;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.facades.LongWaits;
+import dev.attune.facades.consul.ConsulSessionStore.ActiveSession;
+import dev.attune.facades.consul.ConsulSessionStore.Listing;
 import dev.attune.http.Json;
+import dev.attune.http.LiveStreams;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
-import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
-import dev.attune.model.ErrorCode;
-import dev.attune.model.kv.KeyRange;
-import dev.attune.model.kv.Operation;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** Sessions, which hold locks for as long as they are renewed. */
+/** The routes below {@code /v1/session/}. */
 final class ConsulSessionRoutes {
-    static final Duration TTL_MIN = Duration.ofSeconds(10);
-    private static final Duration TTL_MAX = Duration.ofDays(1);
-    // Consul ends a session after twice its TTL. Patroni relies on that and requests half the time it needs.
-    private static final int TTL_FACTOR = 2;
-
     private final KeyService keys;
+    private final LiveStreams streams;
+    private final ConsulSessionStore sessions;
     private final ConsulStatusRoutes status;
 
-    ConsulSessionRoutes(KeyService keys, ConsulStatusRoutes status) {
+    ConsulSessionRoutes(KeyService keys, LiveStreams streams, ConsulStatusRoutes status) {
         this.keys = keys;
+        this.streams = streams;
+        this.sessions = new ConsulSessionStore(keys);
         this.status = status;
     }
 
     void mount(ConsulParameters table) {
-        table.add(Route.get("/v1/session/list", Permission.READ, "consulListSessions", this::list));
         table.add(Route.put("/v1/session/create", Permission.WRITE_KEYS, "consulCreateSession", this::create)
                 .body(64 << 10));
         table.add(Route.put("/v1/session/renew/{id}", Permission.WRITE_KEYS, "consulRenewSession", this::renew));
         table.add(Route.put("/v1/session/destroy/{id}", Permission.WRITE_KEYS, "consulDestroySession", this::destroy));
-        table.add(Route.get("/v1/session/info/{id}", Permission.READ_KEYS, "consulGetSession", this::info));
+        table.add(Route.get("/v1/session/info/{id}", Permission.READ_KEYS, "consulGetSession", this::describe));
+        table.add(Route.get(
+                "/v1/session/list", Permission.READ, "consulListSessions", request -> list(request, node -> true)));
+        table.add(Route.get(
+                "/v1/session/node/{node}",
+                Permission.READ,
+                "consulListNodeSessions",
+                request -> list(request, request.path("node")::equalsIgnoreCase)));
     }
 
     private CompletableFuture<Reply> create(Request request) {
-        JsonNode wanted = request.body().isEmpty() ? Json.object() : Json.tree(request.body());
-        String text = ConsulJson.findField(wanted, "TTL").asText("");
-        // Without a time Consul ties a session to the health of an agent, which is not here to tell it.
-        Duration ttl = text.isEmpty() ? TTL_MAX.dividedBy(TTL_FACTOR) : Waits.duration("TTL", text);
-        if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0)
-            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "Invalid Session TTL (expected: 10s to 24h)");
-        String behavior = ConsulJson.findField(wanted, "Behavior").asText("");
-        if (!List.of("", "release", "delete").contains(behavior))
-            throw new AttuneException(
-                    ErrorCode.INVALID_ARGUMENT, "Invalid Behavior setting (expected: release or delete)");
-        requireNoChecks(wanted);
-        ConsulSession made = ConsulSession.generate(behavior.equals("delete"));
-        return keys.grantLease(request.principal(), made.lease(), ttl.toMillis() * TTL_FACTOR)
-                .thenApply(done -> Reply.json(200, Json.object().put("ID", made.id())));
-    }
-
-    /** Refuses health checks, except the one that clients send by default. */
-    private static void requireNoChecks(JsonNode wanted) {
-        for (String field : List.of("Checks", "NodeChecks", "ServiceChecks"))
-            for (JsonNode check : ConsulJson.findField(wanted, field))
-                if (!check.asText().equals("serfHealth"))
-                    throw ConsulReplies.invalid("Attune has no health checks. Use a TTL instead of " + field + ".");
+        JsonNode body = request.body().isEmpty() ? Json.object() : Json.tree(request.body());
+        return sessions.create(request.principal(), SessionSettings.parse(body, status.nodeName()))
+                .thenApply(session -> Reply.json(200, Json.object().put("ID", session.id())));
     }
 
     private CompletableFuture<Reply> renew(Request request) {
@@ -76,7 +60,8 @@ final class ConsulSessionRoutes {
         Reply ended = ConsulReplies.text(404, "Session id '" + id + "' not found");
         if (session.isEmpty()) return ended.now();
         return keys.keepAlive(request.principal(), session.get().lease())
-                .thenApply(ttlMillis -> Reply.json(200, List.of(json(session.get(), ttlMillis))))
+                .thenCompose(renewed -> sessions.find(request.principal(), session.get(), ReadLevel.LINEARIZABLE))
+                .thenApply(found -> found.sessions().isEmpty() ? ended : toReply(found.sessions()))
                 .exceptionally(ConsulReplies.ifSessionEnded(ended));
     }
 
@@ -89,43 +74,42 @@ final class ConsulSessionRoutes {
                 .exceptionally(ConsulReplies.ifSessionEnded(destroyed));
     }
 
-    private CompletableFuture<Reply> info(Request request) {
-        return describe(request, ConsulSession.find(request.path("id")).stream().toList());
+    private CompletableFuture<Reply> describe(Request request) {
+        ConsulSession session = ConsulSession.find(request.path("id")).orElse(ConsulSession.UNKNOWN);
+        return query(request, session.lease(), level -> sessions.find(request.principal(), session, level));
     }
 
-    private CompletableFuture<Reply> list(Request request) {
+    private CompletableFuture<Reply> list(Request request, Predicate<String> matchesNode) {
+        return query(request, KeyService.ALL_LEASES, level -> sessions.list(request.principal(), level)
+                .thenApply(all -> new Listing(
+                        all.sessions().stream()
+                                .filter(each -> matchesNode.test(each.settings().node()))
+                                .toList(),
+                        all.revision())));
+    }
+
+    /** Responds with the result of the read. A blocking query first waits until the selected leases have changed after its index. */
+    private CompletableFuture<Reply> query(
+            Request request, long lease, Function<ReadLevel, CompletableFuture<Listing>> read) {
         Principal caller = request.principal();
-        ReadLevel level = request.query("stale").isPresent() ? ReadLevel.STALE : ReadLevel.LINEARIZABLE;
-        // The list of leases comes from this node's state, which the read brings up to date.
-        Operation barrier =
-                Operation.Range.of(KeyRange.key(Bytes.utf8("session"))).withView(Operation.View.COUNT_ONLY);
-        return keys.read(caller, barrier, level)
-                .thenCompose(current -> keys.leases(caller))
-                .thenCompose(leases -> describe(
-                        request,
-                        leases.stream()
-                                .flatMap(each -> ConsulSession.findByLease(each).stream())
-                                .toList()));
+        BlockingQuery query = BlockingQuery.parse(request);
+        ReadLevel level = ConsulParameters.parseReadLevel(request);
+        CompletableFuture<Long> waited = query.index() == 0
+                ? CompletableFuture.completedFuture(0L)
+                : keys.revision(caller).thenCompose(revision -> keys.lastLeaseChange(caller, lease, revision)
+                        .thenCompose(last -> last > query.index()
+                                ? CompletableFuture.completedFuture(last)
+                                : LongWaits.park(
+                                        request,
+                                        streams,
+                                        query.awaitChange(keys.watchLeaseDescriptions(caller, lease, revision + 1)),
+                                        0L)));
+        return waited.thenCompose(changed -> read.apply(level))
+                .thenCompose(found -> keys.lastLeaseChange(caller, lease, found.revision())
+                        .thenApply(index -> status.addHeaders(request, toReply(found.sessions()), index)));
     }
 
-    /** Responds with the sessions that have not ended. Queries the leader for one session at a time. */
-    private CompletableFuture<Reply> describe(Request request, List<ConsulSession> sessions) {
-        List<ObjectNode> running = new ArrayList<>();
-        CompletableFuture<Boolean> described = CompletableFuture.completedFuture(true);
-        for (ConsulSession each : sessions)
-            described = described.thenCompose(previous -> keys.lease(request.principal(), each.lease())
-                    .thenApply(lease -> running.add(json(each, lease.ttlMillis())))
-                    .exceptionally(ConsulReplies.ifSessionEnded(false)));
-        return described
-                .thenCompose(last -> keys.revision(request.principal()))
-                .thenApply(revision -> status.addHeaders(request, Reply.json(200, running), revision));
-    }
-
-    private static ObjectNode json(ConsulSession session, long ttlMillis) {
-        return Json.object()
-                .put("ID", session.id())
-                .put("Behavior", session.deletes() ? "delete" : "release")
-                .put("TTL", ttlMillis / TTL_FACTOR / 1_000 + "s")
-                .put("LockDelay", 0);
+    private static Reply toReply(List<ActiveSession> sessions) {
+        return Reply.json(200, sessions.stream().map(ActiveSession::toJson).toList());
     }
 }

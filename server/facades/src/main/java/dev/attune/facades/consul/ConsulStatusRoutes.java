@@ -8,6 +8,7 @@ import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Reports the leader, the peers and this node, in routes and in the headers of reads. Thread-safe. */
@@ -25,15 +26,25 @@ final class ConsulStatusRoutes {
         table.add(Route.get("/v1/status/leader", Permission.PUBLIC, "consulLeader", request -> leader().now()));
         table.add(Route.get("/v1/status/peers", Permission.READ_KEYS, "consulPeers", request -> peers().now()));
         table.add(Route.get("/v1/agent/self", Permission.READ_KEYS, "consulAgentSelf", request -> self().now()));
+        table.add(Route.get("/v1/catalog/datacenters", Permission.READ_KEYS, "consulDatacenters", request -> Reply.json(
+                        200, List.of(datacenter))
+                .now()));
     }
 
-    /** Adds the headers of a read. Without a leader, the last contact is the last request that found one. */
+    String nodeName() {
+        return host.cluster().get().self();
+    }
+
+    /** Records the time if the node has a leader. Called periodically. */
+    void sample() {
+        if (host.ready().getAsBoolean()) leaderSeenNanos = System.nanoTime();
+    }
+
+    /** Adds the headers of a read. */
     Reply addHeaders(Request request, Reply reply, long index) {
         // A read that is not stale has just reached the leader.
         boolean known = request.query("stale").isEmpty() || host.ready().getAsBoolean();
-        long now = System.nanoTime();
-        if (known) leaderSeenNanos = now;
-        long age = known ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - leaderSeenNanos));
+        long age = known ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - leaderSeenNanos));
         return reply.header("X-Consul-Index", Long.toString(Math.max(1, index)))
                 .header("X-Consul-KnownLeader", Boolean.toString(known))
                 .header("X-Consul-LastContact", Long.toString(age));
@@ -65,14 +76,14 @@ final class ConsulStatusRoutes {
     }
 
     private Reply self() {
-        String name = host.cluster().get().self();
+        String name = nodeName();
         ObjectNode self = Json.object();
         self.putObject("Config")
                 .put("Datacenter", datacenter)
                 .put("NodeName", name)
                 .put("Server", true)
                 .put("Version", "1.7.3");
-        self.putObject("DebugConfig").put("SessionTTLMin", ConsulSessionRoutes.TTL_MIN.toSeconds() + "s");
+        self.putObject("DebugConfig").put("SessionTTLMin", SessionSettings.TTL_MIN.toSeconds() + "s");
         self.putObject("Member").put("Name", name);
         return Reply.json(200, self);
     }

@@ -1,8 +1,8 @@
 package dev.attune.facades.consul;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.facades.consul.LockChecker.LockState;
 import dev.attune.http.Json;
-import dev.attune.http.Reply;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -27,7 +27,7 @@ final class TxnEvaluator {
     private final long revision;
     private final TxnWrites writes = new TxnWrites();
     private final List<ObjectNode> results = new ArrayList<>();
-    private final List<ObjectNode> errors = new ArrayList<>();
+    private final Map<Integer, String> errors = new TreeMap<>();
     private long resultBytes;
 
     private TxnEvaluator(Map<Bytes, ConsulEntry> original, long revision) {
@@ -37,35 +37,57 @@ final class TxnEvaluator {
     }
 
     /** Runs the steps on these entries. Written entries get this revision as their ModifyIndex. */
-    static TxnEvaluator evaluate(List<TxnStep> steps, Map<Bytes, ConsulEntry> entries, long revision) {
+    static TxnEvaluator evaluate(
+            List<TxnStep> steps, Map<Bytes, ConsulEntry> entries, Map<TxnStep, LockState> locks, long revision) {
         TxnEvaluator evaluator = new TxnEvaluator(entries, revision);
+        // Consul checks lock delays first, and then reports no other error.
+        for (int i = 0; i < steps.size(); i++)
+            if (locks.get(steps.get(i)) == LockState.DELAYED)
+                evaluator.errors.put(i, "failed to lock " + describeKey(steps.get(i)) + " due to lock delay");
+        if (!evaluator.errors.isEmpty()) return evaluator;
         for (int i = 0; i < steps.size(); i++) {
             TxnStep step = steps.get(i);
-            String problem = findProblem(step, evaluator.entries.get(step.key()));
+            String problem = locks.get(step) == LockState.INVALID_SESSION
+                    ? step.describeInvalidSession()
+                    : findProblem(step, evaluator.entries.get(step.key()));
             if (problem.isEmpty()) evaluator.apply(step);
-            else
-                evaluator.errors.add(Json.object()
-                        .put("OpIndex", i)
-                        .put("What", "key \"" + step.key().toUtf8() + "\"" + problem));
+            else evaluator.errors.put(i, problem);
         }
         return evaluator;
     }
 
+    private static String describeKey(TxnStep step) {
+        return "key " + ConsulReplies.quote(step.key().toUtf8());
+    }
+
+    /** Returns why the step fails, or the empty string. The messages are Consul's, because clients such as Vault look for them. */
     private static String findProblem(TxnStep step, @Nullable ConsulEntry entry) {
-        String missing = entry == null ? " doesn't exist" : "";
-        String stale = step.index() == (entry == null ? 0 : entry.modifyIndex()) ? "" : ": index is stale";
+        String key = describeKey(step);
+        long index = entry == null ? 0 : entry.modifyIndex();
         String holder = entry == null ? "" : entry.session();
-        boolean held = !holder.isEmpty() && holder.equals(step.session());
+        boolean held = holder.equals(step.session());
         return switch (step.verb()) {
             case SET, GET_OR_EMPTY, GET_TREE, DELETE, DELETE_TREE -> "";
-            case GET -> missing;
-            case CAS -> stale;
-            case DELETE_CAS -> entry == null ? "" : stale;
-            case CHECK_INDEX -> entry == null ? missing : stale;
-            case CHECK_NOT_EXISTS -> entry == null ? "" : " exists";
-            case LOCK -> holder.isEmpty() || held ? "" : ": lock is already held";
-            case UNLOCK -> held ? "" : ": lock isn't held, or is held by another session";
-            case CHECK_SESSION -> entry == null || holder.equals(step.session()) ? missing : ": failed session check";
+            case GET -> entry != null ? "" : key + " doesn't exist";
+            case CAS -> index == step.index() ? "" : "failed to set " + key + ", index is stale";
+            case DELETE_CAS ->
+                entry == null || index == step.index() ? "" : "failed to delete " + key + ", index is stale";
+            case CHECK_NOT_EXISTS -> entry == null ? "" : key + " exists";
+            case LOCK -> holder.isEmpty() || held ? "" : "failed to lock " + key + ", lock is already held";
+            case UNLOCK -> held ? "" : "failed to unlock " + key + ", lock isn't held, or is held by another session";
+            case CHECK_INDEX -> {
+                if (entry == null) yield "failed to check index, " + key + " doesn't exist";
+                yield index == step.index()
+                        ? ""
+                        : "failed index check for " + key + ", current modify index " + index + " != " + step.index();
+            }
+            case CHECK_SESSION -> {
+                if (entry == null) yield "failed to check session, " + key + " doesn't exist";
+                yield held
+                        ? ""
+                        : "failed session check for " + key + ", current session " + ConsulReplies.quote(holder)
+                                + " != " + ConsulReplies.quote(step.session());
+            }
         };
     }
 
@@ -94,17 +116,27 @@ final class TxnEvaluator {
 
     private void write(TxnStep step, ConsulEntry before, String holder) {
         Bytes key = step.key();
+        if (entries.containsKey(key)
+                && before.stored().value().equals(step.value())
+                && before.flags().equals(step.flags())
+                && before.session().equals(holder)) {
+            addResult(before, false);
+            return;
+        }
         ConsulSession session = holder.isEmpty() ? null : ConsulSession.parse(holder);
         long lease = session != null && session.deletes() ? session.lease() : 0;
         writes.put(key, step.value(), lease);
         if (step.flags().equals(ConsulEntry.NO_FLAGS)) writes.delete(KeyRange.key(ConsulEntry.flags(key)));
-        else writes.put(ConsulEntry.flags(key), Bytes.utf8(step.flags()), 0);
+        else writes.put(ConsulEntry.flags(key), Bytes.utf8(step.flags()), lease);
         long lockIndex = before.lockIndex();
-        if (session == null && !before.session().isEmpty()) writes.delete(KeyRange.key(ConsulEntry.holder(key)));
-        if (session != null && before.session().isEmpty()) {
-            writes.put(ConsulEntry.holder(key), Bytes.utf8(holder), session.lease());
-            writes.put(ConsulEntry.locked(key), Bytes.EMPTY, 0);
-            lockIndex++;
+        if (!holder.equals(before.session())) {
+            if (session == null) {
+                writes.delete(KeyRange.key(ConsulEntry.holder(key)));
+            } else {
+                writes.put(ConsulEntry.holder(key), Bytes.utf8(holder), session.lease());
+                lockIndex++;
+            }
+            writes.put(ConsulEntry.locked(key), Bytes.utf8(Long.toString(lockIndex)), lease);
         }
         // A key that is deleted and set again is only overwritten in the store, so it keeps its CreateIndex.
         ConsulEntry first = original.get(key);
@@ -130,10 +162,8 @@ final class TxnEvaluator {
         return errors.isEmpty() ? writes.toOperations() : List.of();
     }
 
-    Reply toReply() {
-        ObjectNode response = Json.object().putNull("Results").putNull("Errors");
-        if (errors.isEmpty()) response.putArray("Results").addAll(results);
-        else response.putArray("Errors").addAll(errors);
-        return Reply.json(errors.isEmpty() ? 200 : 409, response);
+    /** Returns the outcome as of the revision of the read or the commit. */
+    TxnOutcome toOutcome(long at) {
+        return new TxnOutcome(results, errors, at);
     }
 }

@@ -6,8 +6,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import java.util.Base64;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * One operation of a Consul transaction.
@@ -16,6 +14,12 @@ import java.util.Optional;
  * @param session the session id, for the verbs that use locks
  */
 record TxnStep(Verb verb, Bytes key, Bytes value, String flags, long index, String session) {
+    TxnStep {
+        ConsulEntry.requireValidName(key);
+        if (session.isEmpty() && (verb == Verb.LOCK || verb == Verb.UNLOCK))
+            throw ConsulReplies.invalid("missing session");
+    }
+
     /** The verbs. Consul writes them in lower case with hyphens. */
     enum Verb {
         SET,
@@ -43,28 +47,26 @@ record TxnStep(Verb verb, Bytes key, Bytes value, String flags, long index, Stri
     static TxnStep parse(JsonNode operation) {
         JsonNode kv = ConsulJson.findField(operation, "KV");
         if (!kv.isObject()) throw ConsulReplies.invalid("only KV operations are supported");
-        for (String field : List.of("Namespace", "Partition"))
-            ConsulParameters.requireDefault(field, Optional.of(readText(kv, field, "")));
-        String index = readText(kv, "Index", "0");
-        if (!index.matches("[0-9]{1,18}")) throw ConsulReplies.invalid("Invalid Index");
+        ConsulJson.requireDefaultScope(kv);
         TxnStep step = new TxnStep(
-                Verb.parse(readText(kv, "Verb", "")),
-                Bytes.utf8(readText(kv, "Key", "")),
-                decode(readText(kv, "Value", "")),
-                Writes.flags(readText(kv, "Flags", ConsulEntry.NO_FLAGS)),
-                Long.parseLong(index),
-                readText(kv, "Session", ""));
+                Verb.parse(ConsulJson.readString(kv, "Verb")),
+                Bytes.utf8(ConsulJson.readString(kv, "Key")),
+                decode(ConsulJson.readString(kv, "Value")),
+                ConsulParameters.parseFlags(readNumber(kv, "Flags")),
+                ConsulParameters.parseIndex("Index", readNumber(kv, "Index")),
+                ConsulJson.readString(kv, "Session"));
         if (step.key.isEmpty() && !step.isTree()) throw ConsulReplies.invalid("Missing key name");
         return step;
     }
 
-    private static String readText(JsonNode kv, String field, String otherwise) {
-        return ConsulJson.findField(kv, field).asText(otherwise);
+    private static String readNumber(JsonNode kv, String field) {
+        return ConsulJson.findField(kv, field).asText("0");
     }
 
     private static Bytes decode(String base64) {
         try {
-            return Bytes.wrap(Base64.getDecoder().decode(base64));
+            return Bytes.wrap(
+                    Base64.getDecoder().decode(base64.replace("\n", "").replace("\r", "")));
         } catch (IllegalArgumentException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "Value: not Base64", e);
         }
@@ -77,5 +79,17 @@ record TxnStep(Verb verb, Bytes key, Bytes value, String flags, long index, Stri
     /** Returns the raw keys that the step concerns. */
     KeyRange range() {
         return isTree() ? KeyRange.prefix(key) : ConsulEntry.range(key);
+    }
+
+    boolean writes() {
+        return switch (verb) {
+            case SET, CAS, LOCK, UNLOCK, DELETE, DELETE_CAS, DELETE_TREE -> true;
+            case GET, GET_OR_EMPTY, GET_TREE, CHECK_INDEX, CHECK_SESSION, CHECK_NOT_EXISTS -> false;
+        };
+    }
+
+    /** Returns Consul's message for a lock whose session has ended. Patroni looks for it. */
+    String describeInvalidSession() {
+        return "invalid session " + ConsulReplies.quote(session);
     }
 }

@@ -87,13 +87,14 @@ final class ClusterCalls {
 
     private CompletableFuture<MemberListResponse> members(
             Principal caller, Supplier<String> origin, MemberListRequest asked) {
+        if (asked.getLinearizable() && !ready.getAsBoolean()) throw LeaderGuard.noLeader();
         List<String> addresses = nodes.isEmpty() ? List.of(origin.get()) : nodes;
         return keys.revision(caller).thenApply(revision -> MemberListResponse.newBuilder()
                 .setHeader(ResponseMapper.header(revision))
                 .addMembers(Member.newBuilder()
-                        .setId(ResponseMapper.ONLY)
+                        .setID(ResponseMapper.ONLY)
                         .setName("attune")
-                        .addAllClientUrls(addresses))
+                        .addAllClientURLs(addresses))
                 .build());
     }
 
@@ -111,6 +112,8 @@ final class ClusterCalls {
     }
 
     private CompletableFuture<AlarmResponse> alarms(Principal caller, AlarmRequest asked) {
+        if (asked.getAction() != AlarmRequest.AlarmAction.GET)
+            throw RequestMapper.invalid("Attune does not raise or clear alarms through this API");
         return keys.revision(caller).thenApply(revision -> AlarmResponse.newBuilder()
                 .setHeader(ResponseMapper.header(revision))
                 .build());

@@ -47,9 +47,7 @@ record EtcdCall<Q extends Message, R extends Message>(
 
     List<Route> asJson() {
         return GatewayJson.listRoutes(method, path, permission, request -> handler.answer(
-                        request.principal(),
-                        request::origin,
-                        GatewayJson.parse(request.body().toUtf8(), empty))
+                        request.principal(), request::origin, GatewayJson.parse(request.body(), empty))
                 .thenApply(response -> GatewayJson.toReply(GatewayJson.print(response))));
     }
 }

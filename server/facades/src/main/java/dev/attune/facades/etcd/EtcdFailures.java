@@ -57,12 +57,22 @@ final class EtcdFailures {
         JsonNode document = Json.tree(problem.body());
         ErrorCode code = ErrorCode.valueOf(document.path("code").asText(ErrorCode.INTERNAL.name()));
         Failure told = of(code, document.path("detail").asText());
-        return problem.body(
-                "application/json",
-                Json.write(Json.object()
-                        .put("error", told.message)
-                        .put("code", told.number)
-                        .put("message", told.message)));
+        Bytes body = Json.write(Json.object()
+                .put("error", told.message)
+                .put("code", told.number)
+                .put("message", told.message));
+        int status =
+                switch (told.number) {
+                    case OUT_OF_RANGE -> 400;
+                    case INVALID_ARGUMENT -> code == ErrorCode.NOT_FOUND ? 400 : 0;
+                    case FAILED_PRECONDITION -> 412;
+                    case UNKNOWN -> 500;
+                    case UNAVAILABLE -> 503;
+                    default -> 0;
+                };
+        // The other failures keep their status and headers.
+        boolean keeps = status == 0 || status == document.path("status").asInt();
+        return keeps ? problem.body("application/json", body) : Reply.bytes(status, "application/json", body);
     }
 
     private static Failure of(Throwable failure) {
@@ -91,6 +101,8 @@ final class EtcdFailures {
                         ? new Failure(UNIMPLEMENTED, message)
                         : status(INVALID_ARGUMENT, "key not found");
             case INVALID_ARGUMENT -> status(INVALID_ARGUMENT, invalid(message));
+            // The messages of locks and elections have no prefix.
+            case FAILED_PRECONDITION -> new Failure(UNKNOWN, message);
             default -> status(UNKNOWN, message);
         };
     }

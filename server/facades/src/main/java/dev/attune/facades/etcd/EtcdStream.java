@@ -48,11 +48,11 @@ record EtcdStream(
     }
 
     private CompletableFuture<Reply> handle(Request request, LiveStreams streams) {
-        List<Message> messages = GatewayJson.parseAll(request.body(), empty);
+        List<Message> messages = kind == Kind.WAITING
+                ? List.of(GatewayJson.parse(request.body(), empty))
+                : GatewayJson.parseAll(request.body(), empty);
         if (kind == Kind.ENDLESS)
             return Reply.jsonLines(stream -> open(request, messages, stream)).now();
-        if (kind == Kind.WAITING && messages.size() > 1)
-            throw RequestMapper.invalid("json: several messages (expected: 1)");
         BufferedJsonCall call = new BufferedJsonCall(
                 request, kind == Kind.PAIRED ? message -> GatewayJson.printResult(message) + "\n" : GatewayJson::print);
         GrpcMethod.Inbound inbound = start.apply(call);

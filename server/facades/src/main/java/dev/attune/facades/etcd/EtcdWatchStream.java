@@ -1,5 +1,6 @@
 package dev.attune.facades.etcd;
 
+import com.google.protobuf.ByteString;
 import dev.attune.centre.keys.GrpcWatchFeed;
 import dev.attune.centre.keys.KeyService;
 import dev.attune.centre.keyspace.Keyspace;
@@ -29,8 +30,7 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
 
     private static final int WATCHES_MAX = 1_000;
     private static final int FRAGMENT_BYTES = 1 << 20;
-    private static final int NO_PUTS = 0;
-    private static final int NO_DELETES = 1;
+    private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[] {0});
 
     private final ServerCall call;
     private final KeyService keys;
@@ -57,15 +57,20 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
     }
 
     private void create(WatchCreateRequest wanted) {
+        KeyRange range =
+                RequestMapper.keys(wanted.getKey().isEmpty() ? FIRST_KEY : wanted.getKey(), wanted.getRangeEnd());
+        if (!range.isSingleKey() && !range.isUnbounded() && range.start().compareTo(range.end()) >= 0) {
+            refuse(EVERY_WATCH, "mvcc: watcher range is empty");
+            return;
+        }
         long id = wanted.getWatchId();
         if (id == 0) while (feeds.containsKey(nextId)) nextId++;
         long chosen = id == 0 ? nextId++ : id;
-        KeyRange range = RequestMapper.keys(wanted.getKey(), wanted.getRangeEnd());
         if (feeds.size() >= WATCHES_MAX) {
             refuse(EVERY_WATCH, "etcdserver: more than " + WATCHES_MAX + " watches on one stream");
             return;
         }
-        Feed feed = new Feed(chosen, wanted.getProgressNotify());
+        Feed feed = new Feed(chosen, wanted.getStartRevision(), wanted.getProgressNotify());
         if (feeds.putIfAbsent(chosen, feed) != null) {
             refuse(EVERY_WATCH, "mvcc: duplicate watch ID provided on the WatchStream");
             return;
@@ -85,14 +90,16 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
     }
 
     private void open(Feed feed, WatchCreateRequest wanted, KeyRange range, long revision) {
+        // The store refuses a start in the future, so the feed skips the revisions before it.
         WatchSpec spec = new WatchSpec(
                 range,
-                wanted.getStartRevision() > 0 ? wanted.getStartRevision() : revision + 1,
+                wanted.getStartRevision() > 0 ? Math.min(wanted.getStartRevision(), revision + 1) : revision + 1,
                 wanted.getPrevKv(),
-                !wanted.getFiltersList().contains(NO_PUTS),
-                !wanted.getFiltersList().contains(NO_DELETES),
+                !wanted.getFiltersList().contains(WatchCreateRequest.FilterType.NOPUT),
+                !wanted.getFiltersList().contains(WatchCreateRequest.FilterType.NODELETE),
                 wanted.getProgressNotify(),
                 wanted.getFragment() ? FRAGMENT_BYTES : 0);
+        feed.delivered = spec.startRevision() - 1;
         Function<WatchSink, Keyspace.Watch> watch = keys.watch(call.principal(), spec);
         call.send(WatchResponse.newBuilder()
                 .setHeader(ResponseMapper.header(revision))
@@ -130,14 +137,18 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
     }
 
     private void progress() {
+        if (feeds.isEmpty()) keys.revision(call.principal()).thenAccept(revision -> mark(EVERY_WATCH, revision));
         asked.addAll(feeds.values());
         feeds.values().forEach(Feed::requestProgress);
     }
 
-    /** The last that says how far it is speaks for all. */
+    /** Responds to a progress request when all watches have reported, with a revision that each of them has reached. */
     private void reached(Feed feed, long revision) {
-        if (asked.remove(feed) && asked.isEmpty()) mark(EVERY_WATCH, revision);
-        else if (feed.tellsProgress) mark(feed.id, revision);
+        if (asked.remove(feed) && asked.isEmpty())
+            mark(
+                    EVERY_WATCH,
+                    feeds.values().stream().mapToLong(each -> each.delivered).reduce(revision, Math::min));
+        else if (feed.tellsProgress && revision + 1 >= feed.startRevision) mark(feed.id, revision);
     }
 
     private void mark(long id, long revision) {
@@ -149,7 +160,8 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
 
     @Override
     public void complete() {
-        call.finish();
+        // As in etcd, watches continue after the client's last request.
+        if (feeds.isEmpty()) call.finish();
     }
 
     @Override
@@ -160,11 +172,13 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
 
     private final class Feed extends GrpcWatchFeed {
         private final long id;
+        private final long startRevision;
         private final boolean tellsProgress;
         private volatile long delivered;
 
-        Feed(long id, boolean tellsProgress) {
+        Feed(long id, long startRevision, boolean tellsProgress) {
             super(call);
+            this.startRevision = startRevision;
             this.id = id;
             this.tellsProgress = tellsProgress;
         }
@@ -173,7 +187,7 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
         protected void send(WatchMessage message) {
             if (message instanceof WatchEvents events) {
                 delivered = events.revision();
-                call.send(ResponseMapper.events(id, events));
+                if (delivered >= startRevision) call.send(ResponseMapper.events(id, events));
             } else if (message instanceof WatchMessage.Progress progress) {
                 delivered = progress.revision();
                 reached(this, progress.revision());

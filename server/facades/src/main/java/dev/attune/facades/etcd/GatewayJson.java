@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
@@ -18,6 +20,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -26,9 +29,8 @@ final class GatewayJson {
     private static final int MESSAGES_MAX = 1_000;
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
-    private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
+    private static final JsonFormat.Parser PARSER = JsonFormat.parser();
     private static final ObjectReader DOCUMENTS = new ObjectMapper().readerFor(JsonNode.class);
-    private static final List<String> FILTERS = List.of("NOPUT", "NODELETE");
     private static final Set<String> ALSO_BELOW_KV = Set.of("lease/revoke", "lease/timetolive", "lease/leases");
 
     private GatewayJson() {}
@@ -52,10 +54,17 @@ final class GatewayJson {
     }
 
     /** Parses a message of the type of {@code empty}. */
-    static <Q extends Message> Q parse(String json, Q empty) {
+    static <Q extends Message> Q parse(Bytes body, Q empty) {
+        List<Q> messages = parseAll(body, empty);
+        if (messages.size() > 1) throw RequestMapper.invalid("json: several messages (expected: 1)");
+        return messages.get(0);
+    }
+
+    private static <Q extends Message> Q toMessage(JsonNode document, Q empty) {
+        removeUnknownFields(document, empty.getDescriptorForType());
         Message.Builder builder = empty.newBuilderForType();
         try {
-            PARSER.merge(json.isEmpty() ? "{}" : GatewayNames.toProto(json), builder);
+            PARSER.merge(document.toString(), builder);
         } catch (InvalidProtocolBufferException e) {
             throw RequestMapper.invalid("json: " + e.getMessage());
         }
@@ -65,16 +74,15 @@ final class GatewayJson {
     }
 
     /** Parses the body of a streaming call, which holds its messages one after another. An empty body is one empty message. */
-    static List<Message> parseAll(Bytes body, Message empty) {
-        List<Message> messages = new ArrayList<>();
+    static <Q extends Message> List<Q> parseAll(Bytes body, Q empty) {
+        List<Q> messages = new ArrayList<>();
         try (MappingIterator<JsonNode> documents = DOCUMENTS.readValues(body.unsafeArray())) {
             while (documents.hasNextValue()) {
                 if (messages.size() == MESSAGES_MAX)
                     throw RequestMapper.invalid("json: more than " + MESSAGES_MAX + " messages");
                 JsonNode document = documents.nextValue();
                 if (document == null) throw RequestMapper.invalid("json: null (expected: an object)");
-                numberFilters(document.findPath("filters"));
-                messages.add(parse(document.toString(), empty));
+                messages.add(toMessage(document, empty));
             }
         } catch (IOException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "json: malformed", e);
@@ -82,18 +90,21 @@ final class GatewayJson {
         return messages.isEmpty() ? List.of(empty) : messages;
     }
 
-    /** Replaces the names of watch filters with their numbers. */
-    private static void numberFilters(JsonNode filters) {
-        if (!(filters instanceof ArrayNode array)) return;
-        for (int i = 0; i < array.size(); i++) {
-            int number = FILTERS.indexOf(array.get(i).asText());
-            if (number >= 0) array.set(i, number);
-        }
+    /** Removes the fields that etcd ignores. The parser's own option for that would also ignore a misspelled enum value. */
+    private static void removeUnknownFields(JsonNode json, Descriptor type) {
+        if (json.isArray()) for (JsonNode each : json) removeUnknownFields(each, type);
+        if (!(json instanceof ObjectNode object)) return;
+        Set<String> known = new HashSet<>();
+        for (FieldDescriptor field : type.getFields())
+            for (String name : List.of(field.getName(), field.getJsonName()))
+                if (known.add(name) && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+                    removeUnknownFields(object.path(name), field.getMessageType());
+        object.retain(known);
     }
 
     static String print(MessageLite message) {
         try {
-            return GatewayNames.toGateway(PRINTER.print((Message) message));
+            return PRINTER.print((Message) message);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("none of these messages holds another of unknown type", e);
         }

@@ -22,6 +22,7 @@ import dev.attune.store.CommandCheck;
 import dev.attune.store.CommandResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The service {@code KV}. */
 final class KvCalls {
@@ -70,9 +71,16 @@ final class KvCalls {
     private CompletableFuture<TxnResponse> txn(Principal caller, TxnRequest asked) {
         Operation.Txn txn = RequestMapper.txn(asked);
         CompletableFuture<CommandResult> ran = CommandCheck.readsOnly(txn)
-                ? keys.read(caller, txn, ReadLevel.LINEARIZABLE)
+                ? keys.read(caller, txn, isSerializable(asked) ? ReadLevel.STALE : ReadLevel.LINEARIZABLE)
                 : keys.write(caller, null, txn);
         return ran.thenApply(done -> ResponseMapper.txn(done.revision(), result(done, OperationResult.Txn.class)));
+    }
+
+    /** Returns whether the transaction has operations, and all of them allow a stale read. */
+    private static boolean isSerializable(TxnRequest txn) {
+        return txn.getSuccessCount() + txn.getFailureCount() > 0
+                && Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .allMatch(each -> each.getRequestRange().getSerializable());
     }
 
     private CompletableFuture<CompactionResponse> compact(Principal caller, CompactionRequest asked) {

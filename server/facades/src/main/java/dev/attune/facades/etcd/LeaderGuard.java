@@ -33,7 +33,7 @@ final class LeaderGuard implements GrpcMethod.Inbound {
         return "true".equals(call.header("hasleader")) ? new LeaderGuard(host, call, stream) : stream;
     }
 
-    private static AttuneException noLeader() {
+    static AttuneException noLeader() {
         return new AttuneException(ErrorCode.UNAVAILABLE, "No leader is known.");
     }
 

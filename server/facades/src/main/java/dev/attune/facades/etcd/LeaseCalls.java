@@ -67,33 +67,33 @@ final class LeaseCalls {
     }
 
     private CompletableFuture<LeaseGrantResponse> grant(Principal caller, LeaseGrantRequest asked) {
-        if (asked.getTtl() > TTL_MAX) throw new AttuneException(ErrorCode.TOO_LARGE, EtcdFailures.TTL);
-        long ttl = Math.max(TTL_MIN, asked.getTtl());
+        if (asked.getTTL() > TTL_MAX) throw new AttuneException(ErrorCode.TOO_LARGE, EtcdFailures.TTL);
+        long ttl = Math.max(TTL_MIN, asked.getTTL());
         long id =
-                asked.getId() != 0 ? asked.getId() : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+                asked.getID() != 0 ? asked.getID() : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         return keys.grantLease(caller, id, ttl * 1_000).thenApply(done -> LeaseGrantResponse.newBuilder()
                 .setHeader(ResponseMapper.header(done.revision()))
-                .setId(id)
-                .setTtl(ttl)
+                .setID(id)
+                .setTTL(ttl)
                 .build());
     }
 
     private CompletableFuture<LeaseRevokeResponse> revoke(Principal caller, LeaseRevokeRequest asked) {
-        return keys.revokeLease(caller, asked.getId()).thenApply(done -> LeaseRevokeResponse.newBuilder()
+        return keys.revokeLease(caller, asked.getID()).thenApply(done -> LeaseRevokeResponse.newBuilder()
                 .setHeader(ResponseMapper.header(done.revision()))
                 .build());
     }
 
     private CompletableFuture<LeaseTimeToLiveResponse> left(Principal caller, LeaseTimeToLiveRequest asked) {
         LeaseTimeToLiveResponse.Builder answer =
-                LeaseTimeToLiveResponse.newBuilder().setId(asked.getId());
-        return keys.lease(caller, asked.getId())
+                LeaseTimeToLiveResponse.newBuilder().setID(asked.getID());
+        return keys.lease(caller, asked.getID())
                 .handle((lease, failure) -> {
                     if (failure != null) {
                         if (!GrpcKeepAliveStream.isGone(failure)) throw new CompletionException(failure);
-                        return answer.setTtl(-1);
+                        return answer.setTTL(-1);
                     }
-                    answer.setTtl(lease.remainingMillis() / 1_000).setGrantedTtl(lease.ttlMillis() / 1_000);
+                    answer.setTTL(lease.remainingMillis() / 1_000).setGrantedTTL(lease.ttlMillis() / 1_000);
                     if (asked.getKeys()) for (Bytes each : lease.keys()) answer.addKeys(ResponseMapper.string(each));
                     return answer;
                 })
@@ -107,7 +107,7 @@ final class LeaseCalls {
                     LeaseLeasesResponse.Builder answer =
                             LeaseLeasesResponse.newBuilder().setHeader(ResponseMapper.header(revision));
                     for (Long each : leases)
-                        answer.addLeases(LeaseStatus.newBuilder().setId(each));
+                        answer.addLeases(LeaseStatus.newBuilder().setID(each));
                     return answer.build();
                 }));
     }
@@ -131,11 +131,11 @@ final class LeaseCalls {
         return new GrpcKeepAliveStream(
                 call,
                 keys,
-                bytes -> GrpcMethod.parse(LeaseKeepAliveRequest.parser(), bytes).getId(),
+                bytes -> GrpcMethod.parse(LeaseKeepAliveRequest.parser(), bytes).getID(),
                 (lease, ttlMillis) -> headed(call.principal(), revision -> LeaseKeepAliveResponse.newBuilder()
                         .setHeader(ResponseMapper.header(revision))
-                        .setId(lease)
-                        .setTtl(ttlMillis / 1_000)
+                        .setID(lease)
+                        .setTTL(ttlMillis / 1_000)
                         .build()));
     }
 }

@@ -194,7 +194,21 @@ final class LockCalls {
     }
 
     private CompletableFuture<HeaderResponse> resign(Principal caller, ResignRequest asked) {
-        return delete(caller, RequestMapper.bytes(asked.getLeader().getKey()));
+        Operation delete =
+                Operation.Delete.of(RequestMapper.bytes(asked.getLeader().getKey()));
+        return writeIfLeader(caller, asked.getLeader(), delete).thenApply(LockCalls::headed);
+    }
+
+    /** Runs the write unless the leader's key has been deleted since its campaign. */
+    private CompletableFuture<CommandResult> writeIfLeader(Principal caller, LeaderKey leader, Operation write) {
+        if (leader.getKey().isEmpty())
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "\"leader\" field must be provided");
+        Compare leads = Compare.number(
+                RequestMapper.bytes(leader.getKey()),
+                Compare.Target.CREATE_REVISION,
+                Compare.Relation.EQUAL,
+                leader.getRev());
+        return keys.write(caller, null, new Operation.Txn(List.of(leads), List.of(write), List.of()));
     }
 
     private CompletableFuture<HeaderResponse> delete(Principal caller, Bytes key) {
@@ -211,15 +225,12 @@ final class LockCalls {
     private CompletableFuture<HeaderResponse> proclaim(Principal caller, ProclaimRequest asked) {
         LeaderKey leader = asked.getLeader();
         Bytes key = RequestMapper.bytes(leader.getKey());
-        Operation say = new Operation.Txn(
-                List.of(Compare.number(key, Compare.Target.CREATE_REVISION, Compare.Relation.EQUAL, leader.getRev())),
-                List.of(new Operation.Put(
-                        key, RequestMapper.bytes(asked.getValue()), leader.getLease(), false, false, false)),
-                List.of());
-        return keys.write(caller, null, say).thenApply(done -> {
+        Operation put =
+                Operation.Put.of(key, RequestMapper.bytes(asked.getValue())).withLease(leader.getLease());
+        return writeIfLeader(caller, leader, put).thenApply(done -> {
             if (!KvCalls.result(done, OperationResult.Txn.class).succeeded())
                 throw new CompletionException(
-                        new AttuneException(ErrorCode.FAILED_PRECONDITION, "election: session no longer leads"));
+                        new AttuneException(ErrorCode.FAILED_PRECONDITION, "election: not leader"));
             return headed(done);
         });
     }

@@ -31,7 +31,7 @@ final class LockQueue {
     private final KeyService keys;
     private final Principal caller;
     private final KeyRange all;
-    private final String prefix;
+    private final Bytes prefix;
     // What is waited for at the moment; completed when nobody waits any longer.
     private volatile CompletableFuture<Void> waiting = new CompletableFuture<>();
     private volatile boolean left;
@@ -40,28 +40,28 @@ final class LockQueue {
         if (name.isEmpty()) throw RequestMapper.invalid("name is not provided");
         this.keys = keys;
         this.caller = caller;
-        this.prefix = name.toUtf8() + "/";
-        this.all = KeyRange.prefix(Bytes.utf8(prefix));
+        this.prefix = name.concat(Bytes.utf8("/"));
+        this.all = KeyRange.prefix(prefix);
     }
 
     /** The key of whoever holds this lease. */
     Bytes place(long lease) {
-        return Bytes.utf8(prefix + Long.toHexString(lease));
+        return prefix.concat(Bytes.utf8(Long.toString(lease, 16)));
     }
 
-    /** Takes a place in the queue, or finds the one that it has; completes with the revision at which it was taken. */
+    /** Joins the queue, or updates the value if the lease is in it. Completes with the revision at which the lease joined. */
     CompletableFuture<Long> join(long lease, Bytes value) {
         Bytes key = place(lease);
-        Operation take = new Operation.Txn(
-                List.of(Compare.absent(key)),
-                List.of(new Operation.Put(key, value, lease, false, false, false)),
-                List.of(Operation.Range.of(KeyRange.key(key))));
-        return keys.write(caller, null, take).thenApply(done -> {
+        Operation read = Operation.Range.of(KeyRange.key(key));
+        Operation join = new Operation.Txn(
+                List.of(Compare.valueIs(key, value)),
+                List.of(read),
+                List.of(read, Operation.Put.of(key, value).withLease(lease)));
+        return keys.write(caller, null, join).thenApply(done -> {
             OperationResult.Txn txn = KvCalls.result(done, OperationResult.Txn.class);
-            if (txn.succeeded()) return done.revision();
             return found((OperationResult.Range) txn.results().get(0))
-                    .orElseThrow()
-                    .createRevision();
+                    .map(KeyValue::createRevision)
+                    .orElse(done.revision());
         });
     }
 

@@ -7,9 +7,12 @@ import dev.attune.facades.nacos.NacosRouter.HttpCall;
 import dev.attune.http.Reply;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The list of namespaces and the health checks. */
@@ -19,11 +22,13 @@ final class ConsoleRoutes {
     private final FileService files;
     private final NacosAddressMapper places;
     private final ConfigSearch search;
+    private final BooleanSupplier ready;
 
     /** @param type 0 for the public namespace, 2 for others */
     record NamespaceEntry(String namespace, String namespaceShowName, int quota, int configCount, int type) {}
 
-    ConsoleRoutes(FileService files, NacosAddressMapper places, ConfigSearch search) {
+    ConsoleRoutes(FileService files, NacosAddressMapper places, ConfigSearch search, BooleanSupplier ready) {
+        this.ready = ready;
         this.files = files;
         this.places = places;
         this.search = search;
@@ -40,7 +45,12 @@ final class ConsoleRoutes {
 
     private void mountHealth(RouteTable table, String prefix, String version, Reply healthy) {
         table.add(Route.get(prefix + "liveness", Permission.PUBLIC, "nacosAlive" + version, request -> healthy.now()));
-        table.add(Route.get(prefix + "readiness", Permission.PUBLIC, "nacosReady" + version, request -> healthy.now()));
+        table.add(Route.get(prefix + "readiness", Permission.PUBLIC, "nacosReady" + version, request -> {
+            if (!ready.getAsBoolean())
+                throw new AttuneException(
+                        ErrorCode.UNAVAILABLE, "This node is not ready: it has no leader or is catching up.");
+            return healthy.now();
+        }));
     }
 
     private CompletableFuture<Reply> listNamespaces(HttpCall call) {

@@ -73,7 +73,7 @@ public final class Nacos implements ForeignProtocol {
         new NacosConfigRoutes(configs, new LongPolls(listening, places, polling), search).mount(router);
         new NacosHistoryRoutes(files, configs).mount(router);
         new NacosLoginRoutes(Clock.systemUTC()).mount(router);
-        new ConsoleRoutes(files, places, search).mount(router, http);
+        new ConsoleRoutes(files, places, search, services.host().ready()).mount(router, http);
         NotServed notServed = new NotServed(name(), ServiceDiscovery::advise);
         notServed.mount(http);
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.facades.RunningFacade;
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -139,11 +141,12 @@ final class ConsulTest {
         assertThat(call("PUT", "/v1/session/destroy/" + first, "")).isEqualTo("200 true");
         assertThat(call("GET", KV + "lock", "")).doesNotContain("Session");
         assertThat(call("PUT", KV + "lock?acquire=" + second, "two")).isEqualTo("200 true");
-        assertThat(call("PUT", KV + "lock?acquire=" + first, "one")).startsWith("200 false");
+        assertThat(call("PUT", KV + "lock?acquire=" + first, "one")).startsWith("500 invalid session");
     }
 
     private String session() throws Exception {
-        Matcher id = Pattern.compile("[0-9a-f-]{36}").matcher(call("PUT", "/v1/session/create", "{\"TTL\":\"10s\"}"));
+        Matcher id = Pattern.compile("[0-9a-f-]{36}")
+                .matcher(call("PUT", "/v1/session/create", "{\"TTL\":\"10s\",\"LockDelay\":0}"));
         assertThat(id.find()).isTrue();
         return id.group();
     }
@@ -189,7 +192,7 @@ final class ConsulTest {
         for (String query : List.of("ns=team", "partition=p", "peer=p", "recurse&cas=1"))
             assertThat(call("DELETE", KV + "a?" + query, "")).startsWith("400");
         assertThat(call("GET", KV + "a?stale&consistent", "")).startsWith("400");
-        assertThat(call("GET", "/v1/session/list?index=5", "")).startsWith("400");
+        assertThat(call("PUT", KV + "a%00holder", "")).startsWith("400");
         assertThat(call("PUT", "/v1/session/create", "{\"Checks\":[\"web\"]}")).startsWith("400");
         assertThat(call("GET", KV + "a?raw", "")).isEqualTo("200 1");
     }
@@ -340,5 +343,86 @@ final class ConsulTest {
         assertThat(call("PUT", "/v1/session/create", "{\"behavior\":\"drop\"}")).startsWith("400 Invalid Behavior");
         call("PUT", "/v1/txn", "[{\"kv\":{\"verb\":\"set\",\"key\":\"a\",\"value\":\"MQ==\"}}]");
         assertThat(call("GET", KV + "a?raw", "")).isEqualTo("200 1");
+    }
+
+    private String createSession(String body) throws Exception {
+        return call("PUT", "/v1/session/create", body).replaceAll(".*\"([0-9a-f-]{36})\".*", "$1");
+    }
+
+    @Test
+    void lockDelay_followsTheEndOfASessionButNotARelease() throws Exception {
+        String slow = createSession("{\"LockDelay\":\"60s\",\"Behavior\":\"delete\"}");
+        String quick = createSession("{\"LockDelay\":\"20ms\"}");
+        String next = session();
+        call("PUT", "/v1/txn", steps("lock held " + slow, "lock released " + slow, "lock brief " + quick));
+        call("PUT", KV + "released?release=" + slow, "");
+
+        for (String each : List.of(quick, slow)) call("PUT", "/v1/session/destroy/" + each, "");
+
+        assertThat(call("PUT", KV + "held?acquire=" + next, "")).isEqualTo("200 false");
+        assertThat(call("PUT", "/v1/txn", steps("lock held " + next))).contains("due to lock delay");
+        assertThat(call("PUT", KV + "released?acquire=" + next, "")).isEqualTo("200 true");
+        await().atMost(Duration.ofSeconds(50))
+                .until(() -> call("PUT", KV + "brief?acquire=" + next, ""), "200 true"::equals);
+    }
+
+    @Test
+    void blockingQueryOfSessions_returnsWhenOneEnds() throws Exception {
+        String id = session();
+        for (String path : List.of("/v1/session/info/" + id, "/v1/session/list")) {
+            long index = index(path);
+            CompletableFuture<HttpResponse<String>> parked =
+                    consul.send("GET", path + "?token=reader&index=" + index, "");
+            await().atMost(Duration.ofMinutes(1)).until(() -> consul.streams.count() == 1);
+
+            call("PUT", "/v1/session/destroy/" + id, "");
+
+            HttpResponse<String> response = parked.get(60, TimeUnit.SECONDS);
+            assertThat(response.body()).isEqualTo("[]");
+            assertThat(index(response)).isGreaterThan(index);
+            id = session();
+        }
+    }
+
+    @Test
+    void storedSessionsAndLocks_ofThisAndEarlierVersions_areRead() throws Exception {
+        String settings =
+                """
+        "Name":"job","Node":"n1","LockDelay":15000000000,"Behavior":"delete","TTL":"30s","NodeChecks":[]""";
+        long lease = 0x580a_0300_0000_0001L;
+        consul.keyspace.write(new Command.GrantLease(lease, 60_000)).join();
+        consul.keyspace.write(new Command.GrantLease(7, 5_000)).join();
+        store("\0lease-description/580a030000000001", "{" + settings + "}", lease);
+        for (String key : List.of("old", "old\0locked", "old\0locked")) store(key, "", 0);
+        String earlier = "00000000-0000-4000-0000-000000000007";
+
+        assertThat(call("GET", "/v1/session/info/00000001-0000-4000-580a-030000000001", ""))
+                .contains(settings);
+        assertThat(call("PUT", "/v1/session/renew/" + earlier, "")).contains("\"TTL\":\"5s\"");
+        assertThat(call("PUT", KV + "old?acquire=" + earlier, "")).isEqualTo("200 true");
+        assertThat(call("GET", KV + "old", "")).contains("\"LockIndex\":3", earlier);
+    }
+
+    private void store(String key, String value, long lease) {
+        consul.keyspace
+                .write(new Command.Mutate(
+                        null,
+                        Operation.Put.of(Bytes.utf8(key), Bytes.utf8(value)).withLease(lease)))
+                .join();
+    }
+
+    @Test
+    void writeThatWouldChangeNothing_needsThePermission() throws Exception {
+        call("PUT", KV + "a", "2");
+
+        assertThat(consul.call("PUT", "/v1/txn?token=reader", steps("set a"))).startsWith("403");
+    }
+
+    @Test
+    void pretty_indentsJsonButNoRawValue() throws Exception {
+        call("PUT", KV + "a", "{");
+
+        assertThat(call("GET", KV + "a?pretty", "")).contains("\n  \"Key\"");
+        assertThat(call("GET", KV + "a?pretty&raw", "")).isEqualTo("200 {");
     }
 }

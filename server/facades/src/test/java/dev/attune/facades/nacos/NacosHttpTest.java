@@ -290,4 +290,19 @@ final class NacosHttpTest {
         assertThat(publish("rules", "[2]")).isEqualTo("200 true");
         assertThat(nacos.call("GET", rules.replace("rules", "rules.json"), "")).isEqualTo("200 [2]");
     }
+
+    @Test
+    void nodeWithoutAMajority_isAliveButNotReady() throws Exception {
+        for (String path :
+                List.of("/nacos/v1/console/health/", "/nacos/v2/console/health/", "/nacos/v3/admin/core/state/")) {
+            assertThat(nacos.call("GET", path + "readiness", "")).startsWith("200");
+            nacos.setLeaderKnown(false);
+            try {
+                assertThat(nacos.call("GET", path + "readiness", "")).startsWith("503");
+                assertThat(nacos.call("GET", path + "liveness", "")).startsWith("200");
+            } finally {
+                nacos.setLeaderKnown(true);
+            }
+        }
+    }
 }

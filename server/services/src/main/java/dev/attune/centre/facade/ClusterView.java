@@ -11,8 +11,9 @@ import java.util.Optional;
  *
  * @param self the id of this node
  * @param leader the id of the leader; empty if this node knows none
+ * @param revision the latest revision of this node
  */
-public record ClusterView(String self, Optional<String> leader, List<Peer> members) {
+public record ClusterView(String self, Optional<String> leader, List<Peer> members, long revision) {
     public ClusterView {
         members = List.copyOf(members);
     }
@@ -31,6 +32,7 @@ public record ClusterView(String self, Optional<String> leader, List<Peer> membe
                                 each.id().value(),
                                 each.peerAddress(),
                                 log.membership().learners().contains(each.id())))
-                        .toList());
+                        .toList(),
+                status.revision());
     }
 }

@@ -27,8 +27,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Callable from any thread; never blocks. A refusal is thrown at once.
  */
 public final class KeyService {
+    /** Selects every lease. No lease has this id. */
+    public static final long ALL_LEASES = 0;
+
     private static final Operation NO_KEYS =
             Operation.Range.of(KeyRange.key(Bytes.utf8("revision"))).withView(Operation.View.COUNT_ONLY);
+
+    private static final String DESCRIPTIONS = "lease-description/";
 
     private final Keyspace keyspace;
     private final LeaseTracker leases;
@@ -77,6 +82,45 @@ public final class KeyService {
         return writes.write(caller.name(), new Command.GrantLease(leaseId, ttlMillis));
     }
 
+    /** Grants a lease with a description, which is stored in a system key and deleted with the lease. */
+    public CompletableFuture<CommandResult> grantLease(
+            Principal caller, long leaseId, long ttlMillis, Bytes description) {
+        Operation put = Operation.Put.of(descriptionKey(leaseId), description).withLease(leaseId);
+        return grantLease(caller, leaseId, ttlMillis)
+                .thenCompose(granted -> keyspace.write(new Command.Mutate(null, put)));
+    }
+
+    /** Reads the description of one lease, or of all leases for {@link #ALL_LEASES}. Revision 0 is the latest. */
+    public CompletableFuture<CommandResult> readLeaseDescriptions(
+            Principal caller, long leaseId, long revision, ReadLevel level) {
+        return keyspace.readLimited(
+                Operation.Range.of(selectDescriptions(caller, leaseId)).atRevision(revision), level, false);
+    }
+
+    /** Returns the newest revision up to {@code revision} in which a lease with a description began or ended, or 0. */
+    public CompletableFuture<Long> lastLeaseChange(Principal caller, long leaseId, long revision) {
+        return keyspace.lastChanges(List.of(selectDescriptions(caller, leaseId)), revision)
+                .thenApply(last -> last.get(0));
+    }
+
+    /** Returns a watch of lease descriptions, which starts when it is given its sink. */
+    public Function<WatchSink, Keyspace.Watch> watchLeaseDescriptions(
+            Principal caller, long leaseId, long startRevision) {
+        WatchSpec spec = WatchSpec.of(selectDescriptions(caller, leaseId), startRevision);
+        return sink -> keyspace.watch(spec, sink);
+    }
+
+    private static KeyRange selectDescriptions(Principal caller, long leaseId) {
+        caller.require(leaseId == ALL_LEASES ? Permission.READ : Permission.READ_KEYS);
+        return leaseId == ALL_LEASES
+                ? KeyRange.prefix(SystemKeys.of(DESCRIPTIONS))
+                : KeyRange.key(descriptionKey(leaseId));
+    }
+
+    private static Bytes descriptionKey(long leaseId) {
+        return SystemKeys.of(DESCRIPTIONS + Long.toHexString(leaseId));
+    }
+
     /** Revokes a lease and deletes its keys, all of which the caller must be allowed to write. */
     public CompletableFuture<CommandResult> revokeLease(Principal caller, long leaseId) {
         caller.require(Permission.WRITE_KEYS);
@@ -86,7 +130,9 @@ public final class KeyService {
         return keyspace.read(NO_KEYS, ReadLevel.LINEARIZABLE)
                 .thenCompose(current -> leases.lease(leaseId))
                 .thenCompose(lease -> {
-                    lease.keys().forEach(key -> KeyAccessChecker.require(caller, KeyRange.key(key), true));
+                    for (Bytes key : lease.keys())
+                        if (!key.equals(descriptionKey(leaseId)))
+                            KeyAccessChecker.require(caller, KeyRange.key(key), true);
                     return writes.write(caller.name(), revoke);
                 });
     }

@@ -274,6 +274,11 @@ final class ServicesTest {
         matrix.row("KeyService.watch/2", Permission.READ, by -> keys.watch(by, WatchSpec.of(KeyRange.key(KEY), 0)));
         matrix.row("KeyService.compact/2", Permission.ADMIN, by -> keys.compact(by, 1));
         matrix.row("KeyService.grantLease/3", Permission.PUBLISH, by -> keys.grantLease(by, 7, 5_000));
+        matrix.row("KeyService.grantLease/4", Permission.PUBLISH, by -> keys.grantLease(by, 8, 5_000, TEXT));
+        matrix.row(
+                "KeyService.readLeaseDescriptions/4", Permission.READ, by -> keys.readLeaseDescriptions(by, 8, 0, NOW));
+        matrix.row("KeyService.lastLeaseChange/3", Permission.READ, by -> keys.lastLeaseChange(by, 8, 1));
+        matrix.row("KeyService.watchLeaseDescriptions/3", Permission.READ, by -> keys.watchLeaseDescriptions(by, 8, 0));
         matrix.row("KeyService.revokeLease/2", Permission.PUBLISH, by -> keys.revokeLease(by, 7));
         matrix.row("KeyService.keepAlive/2", Permission.PUBLISH, by -> keys.keepAlive(by, 7));
         matrix.row("KeyService.lease/2", Permission.READ, by -> keys.lease(by, 7));

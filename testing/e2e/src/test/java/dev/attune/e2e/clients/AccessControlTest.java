@@ -247,4 +247,16 @@ final class AccessControlTest {
             node.limitTokenRate(0);
         }
     }
+
+    @Test
+    void consulSession_ofAScopedToken_locksAndIsDestroyed() throws Exception {
+        int port = node.facadePorts().get(1);
+        String id = field(call(port, "PUT", "/v1/session/create?token=" + scoped, ""), "ID");
+
+        assertThat(consul("PUT", "own/lock?acquire=" + id)).isEqualTo("200 true");
+        assertThat(consul("PUT", "shared/a?acquire=" + id)).startsWith("403");
+        assertThat(call(port, "GET", "/v1/session/list?token=" + scoped, "")).startsWith("403");
+        assertThat(call(port, "PUT", "/v1/session/destroy/" + id + "?token=" + scoped, ""))
+                .isEqualTo("200 true");
+    }
 }

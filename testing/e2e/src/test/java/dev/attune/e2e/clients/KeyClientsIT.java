@@ -175,6 +175,8 @@ final class KeyClientsIT {
         assertThat(etcdctl("get", "c/", "--prefix")).isEqualTo("c/a\n1\n");
         assertThat(etcdctl("endpoint", "health")).contains("is healthy");
         assertThat(etcdctl("endpoint", "status")).contains("3.4.23");
+        // With a URL as its endpoint, the client sends a malformed :authority.
+        assertThat(etcdctl("endpoint", "status", "--cluster")).contains("http://", "3.4.23");
         assertThat(etcdctl("member", "list")).contains("started, attune");
         assertThat(etcdctl("lock", "c/lock", "echo", "held")).contains("held");
         assertThat(etcdctl("get", "c/a", "--rev", "99999")).contains("required revision is a future revision");

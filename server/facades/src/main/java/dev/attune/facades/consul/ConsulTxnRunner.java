@@ -1,0 +1,148 @@
+package dev.attune.facades.consul;
+
+import dev.attune.access.Principal;
+import dev.attune.centre.keys.KeyService;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.facades.consul.LockChecker.LockState;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.OperationResult;
+import dev.attune.store.CommandResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the keys of a transaction, evaluates its steps in memory, and commits the outcome if the keys have not changed. Thread-safe. */
+final class ConsulTxnRunner {
+    private static final int ATTEMPTS_MAX = 32;
+
+    private final KeyService keys;
+    private final ConsulReader reader;
+    private final LockChecker locks;
+
+    ConsulTxnRunner(KeyService keys, LockChecker locks) {
+        this.keys = keys;
+        this.reader = new ConsulReader(keys);
+        this.locks = locks;
+    }
+
+    CompletableFuture<TxnOutcome> run(Principal caller, List<TxnStep> steps, ReadLevel level) {
+        // A write that fails or changes nothing never reaches the service, but needs the permission too.
+        for (TxnStep step : steps)
+            if (step.writes() && !caller.mayAccess(step.range(), true))
+                throw new AttuneException(ErrorCode.PERMISSION_DENIED, "This token may not write these keys.");
+        return retry(caller, steps, level, ATTEMPTS_MAX);
+    }
+
+    private CompletableFuture<TxnOutcome> retry(
+            Principal caller, List<TxnStep> steps, ReadLevel level, int attemptsLeft) {
+        if (attemptsLeft == 0)
+            throw new AttuneException(
+                    ErrorCode.OVERLOADED, "The keys of this transaction were modified concurrently. Try again.");
+        List<Operation> reads = steps.stream()
+                .filter(each -> each.verb() != TxnStep.Verb.DELETE_TREE)
+                .<Operation>map(each -> Operation.Range.of(each.range()))
+                .distinct()
+                .toList();
+        return keys.read(caller, new Operation.Txn(List.of(), reads, List.of()), level)
+                .thenCompose(read -> toEntries(caller, read, read.revision())
+                        .thenCompose(entries -> attempt(caller, steps, entries, read.revision())))
+                .exceptionally(ConsulReplies.ifSessionEnded(Optional.empty()))
+                .thenCompose(outcome -> outcome.map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> retry(caller, steps, level, attemptsLeft - 1)));
+    }
+
+    private CompletableFuture<Map<Bytes, ConsulEntry>> toEntries(Principal caller, CommandResult done, long revision) {
+        return reader.toEntries(
+                        caller,
+                        ConsulReader.result(done, OperationResult.Txn.class).results(),
+                        revision)
+                .thenApply(found -> {
+                    Map<Bytes, ConsulEntry> entries = new TreeMap<>();
+                    for (ConsulEntry each : found) entries.put(each.stored().key(), each);
+                    return entries;
+                });
+    }
+
+    /** Returns the outcome, or nothing after a conflict. */
+    private CompletableFuture<Optional<TxnOutcome>> attempt(
+            Principal caller, List<TxnStep> steps, Map<Bytes, ConsulEntry> entries, long revision) {
+        Map<TxnStep, LockState> states = new ConcurrentHashMap<>();
+        CompletableFuture<?>[] checks = steps.stream()
+                .filter(step -> step.verb() == TxnStep.Verb.LOCK)
+                .map(step -> locks.check(caller, step, revision).thenAccept(state -> states.put(step, state)))
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(checks).thenCompose(checked -> {
+            TxnEvaluator evaluated = TxnEvaluator.evaluate(steps, entries, states, TxnEvaluator.UNCOMMITTED);
+            List<Operation> writes = evaluated.toOperations();
+            if (writes.isEmpty()) return CompletableFuture.completedFuture(Optional.of(evaluated.toOutcome(revision)));
+            return commit(caller, steps, entries, writes);
+        });
+    }
+
+    private CompletableFuture<Optional<TxnOutcome>> commit(
+            Principal caller, List<TxnStep> steps, Map<Bytes, ConsulEntry> entries, List<Operation> writes) {
+        // No condition detects a delete below a prefix, so the commit reads the trees again.
+        List<KeyRange> trees = steps.stream()
+                .filter(each -> each.verb() == TxnStep.Verb.GET_TREE)
+                .map(TxnStep::range)
+                .toList();
+        List<TxnStep> guarded = steps.stream()
+                .filter(each -> !each.isTree() && each.verb() != TxnStep.Verb.DELETE)
+                .toList();
+        List<Compare> conditions = new ArrayList<>();
+        for (TxnStep step : guarded) conditions.addAll(listConditions(step, entries.get(step.key()), !trees.isEmpty()));
+        List<Operation> operations = new ArrayList<>();
+        for (KeyRange each : trees) operations.add(Operation.Range.of(each));
+        operations.addAll(writes);
+        return keys.write(caller, null, new Operation.Txn(conditions, operations, List.of()))
+                .thenCompose(done -> {
+                    OperationResult.Txn result = ConsulReader.result(done, OperationResult.Txn.class);
+                    if (!result.succeeded()) return CompletableFuture.completedFuture(Optional.empty());
+                    boolean changed = result.results().stream().anyMatch(ConsulTxnRunner::isChange);
+                    return toEntries(caller, done, changed ? done.revision() - 1 : done.revision())
+                            .thenApply(current -> {
+                                for (TxnStep step : guarded)
+                                    if (entries.containsKey(step.key()))
+                                        current.put(step.key(), entries.get(step.key()));
+                                return Optional.of(TxnEvaluator.evaluate(steps, current, Map.of(), done.revision())
+                                        .toOutcome(done.revision()));
+                            });
+                });
+    }
+
+    private static boolean isChange(OperationResult result) {
+        return result instanceof OperationResult.Put
+                || (result instanceof OperationResult.Delete delete && delete.deleted() > 0);
+    }
+
+    /** Returns the conditions under which the step's outcome is still right. Concurrent plain writes to one key do not conflict. */
+    private static List<Compare> listConditions(TxnStep step, @Nullable ConsulEntry entry, boolean readsTrees) {
+        Bytes key = step.key();
+        if (entry == null) return List.of(Compare.absent(key));
+        Bytes holder = ConsulEntry.holder(key);
+        boolean overwrites = step.verb() == TxnStep.Verb.SET
+                && !readsTrees
+                && !step.value().equals(entry.stored().value());
+        return List.of(
+                entry.session().isEmpty()
+                        ? Compare.absent(holder)
+                        : Compare.valueIs(holder, Bytes.utf8(entry.session())),
+                overwrites
+                        ? Compare.number(
+                                key,
+                                Compare.Target.CREATE_REVISION,
+                                Compare.Relation.EQUAL,
+                                entry.stored().createRevision())
+                        : Compare.modRevisionIs(key, entry.stored().modRevision()));
+    }
+}

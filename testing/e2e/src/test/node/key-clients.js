@@ -36,13 +36,14 @@ const clients = {
     assert.equal((await changed).Value, '2');
     await assert.rejects(consul.kv.set({ key: 'c/a', value: '3', dc: 'staging' }), /No path to datacenter/);
 
-    const { ID: id } = await consul.session.create({ ttl: '300s', behavior: 'delete' });
+    const listOwnSessions = async () => (await consul.session.list()).filter((each) => each.Name === 'node');
+    const { ID: id } = await consul.session.create({ name: 'node', ttl: '300s', behavior: 'delete' });
     assert.equal(await consul.kv.set({ key: 'c/lock', value: 'held', acquire: id }), true);
     assert.equal((await consul.session.renew(id))[0].TTL, '300s');
-    assert.deepEqual((await consul.session.list()).map((each) => [each.ID, each.Behavior]), [[id, 'delete']]);
+    assert.deepEqual((await listOwnSessions()).map((each) => [each.ID, each.Behavior]), [[id, 'delete']]);
     await consul.session.destroy(id);
     assert.equal(await consul.session.get(id), undefined);
-    assert.deepEqual(await consul.session.list(), []);
+    assert.deepEqual(await listOwnSessions(), []);
     assert.equal(await consul.kv.get('c/lock'), undefined);
 
     assert.deepEqual(await consul.status.peers(), [await consul.status.leader()]);

@@ -22,6 +22,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,7 +63,7 @@ final class ApolloConfigRoutes implements Routes {
         table.add(asked("/configfiles/json", "json", request -> read(request, 0)
                 .thenApply(served -> shared("json", served, () -> Reply.json(200, json(served.configurations()))))));
         table.add(asked("/configfiles/raw", "raw", request -> read(request, 0)
-                .thenApply(served -> shared("raw", served, () -> raw(served)))));
+                .thenApply(served -> shared("raw", served, () -> raw(request.path("namespace"), served)))));
         table.add(Route.get("/notifications/v2", Permission.KNOWN, "notifications", this::notifications)
                 .query("appId", "application")
                 .query("cluster", "cluster")
@@ -154,9 +155,10 @@ final class ApolloConfigRoutes implements Routes {
         return Reply.bytes(200, "text/plain;charset=UTF-8", Bytes.utf8(text));
     }
 
-    private static Reply raw(Namespaces.Served served) {
+    private static Reply raw(String namespace, Namespaces.Served served) {
         String whole = served.configurations().get(Namespaces.CONTENT);
-        return text(whole == null ? PropertiesText.of(served.configurations()) : whole);
+        boolean hasKeys = Namespaces.fileOf(namespace).toLowerCase(Locale.ROOT).endsWith(".properties");
+return text(hasKeys || whole == null ? PropertiesText.of(served.configurations()) : whole);
     }
 
     private CompletableFuture<Reply> notifications(Request request) {

@@ -102,4 +102,11 @@ final class ApolloHttpTest {
         assertThat(manage("PUT", "/application/items/c?createIfNotExists=true", "{\"value\":\"3\"}"))
                 .startsWith("200");
     }
+
+@Test
+void rawProperties_withAKeyNamedContent_haveAllKeys() throws Exception {
+server.release("pages", "home.properties", "content=text\ntitle=Home\n");
+
+assertThat(server.call("GET", "/configfiles/raw/pages/default/home", "")).contains("content=text", "title=Home");
+}
 }

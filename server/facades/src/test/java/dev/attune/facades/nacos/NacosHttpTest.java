@@ -164,7 +164,7 @@ final class NacosHttpTest {
 
     @Test
     void oddInput_isRefusedWithItsReason() throws Exception {
-        assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=a%2Fb&group=orders", ""))
+        assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=a%3Fb&group=orders", ""))
                 .startsWith("400")
                 .contains("file: character 2 is not allowed");
         assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=a", ""))

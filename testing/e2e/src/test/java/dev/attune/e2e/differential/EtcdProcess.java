@@ -17,8 +17,10 @@ final class EtcdProcess implements AutoCloseable {
     private final ManagedChannel channel;
 
     private final Path log;
+private final String url;
 
-    private EtcdProcess(RunningProcess process, ManagedChannel channel, Path log) {
+    private EtcdProcess(RunningProcess process, ManagedChannel channel, Path log, String url) {
+this.url = url;
         this.log = log;
         this.process = process;
         this.channel = channel;
@@ -42,7 +44,7 @@ final class EtcdProcess implements AutoCloseable {
                 .usePlaintext()
                 .maxInboundMessageSize(64 << 20)
                 .build();
-        return new EtcdProcess(process, channel, log);
+        return new EtcdProcess(process, channel, log, client);
     }
 
     /** The end of its log when it has died by itself, else empty. */
@@ -53,7 +55,11 @@ final class EtcdProcess implements AutoCloseable {
         return String.join("\n", lines);
     }
 
-    ManagedChannel channel() {
+    String url() {
+return url;
+}
+
+ManagedChannel channel() {
         return channel;
     }
 

@@ -7,7 +7,7 @@ const [client, port, token] = process.argv.slice(2);
 const clients = {
   async etcd() {
     const { Etcd3 } = require('etcd3');
-    const etcd = new Etcd3({ hosts: `127.0.0.1:${port}` });
+    const etcd = new Etcd3({ hosts: `127.0.0.1:${port}`, auth: { username: 'node', password: token } });
     assert.equal(await etcd.get('e/a').string(), null);
     const watcher = await etcd.watch().prefix('e/').create();
     const put = once(watcher, 'put');

@@ -28,10 +28,10 @@ import picocli.CommandLine.Option;
 public final class FacadeLoad implements Callable<Integer> {
     private static final String OURS = "attune";
     private static final String THEIRS = "real server";
-private static final String EARLIER = "attune-earlier";
+    private static final String EARLIER = "attune-earlier";
     // Below those that the system hands out to the load's connections: some protocols use ports beside theirs.
     private static final int FIRST_PORT = 21_000;
-private static final int FIRST_EARLIER_PORT = 21_200;
+    private static final int FIRST_EARLIER_PORT = 21_200;
     private static final int FIRST_REAL_PORT = 21_500;
     private static final int READERS = 64;
     private static final int SECONDS = 3;
@@ -58,8 +58,11 @@ private static final int FIRST_EARLIER_PORT = 21_200;
     @Option(names = "--spring", paramLabel = "CLASS-PATH", description = "Of Spring's config server.")
     private @Nullable String spring;
 
-    @Option(names = "--earlier", paramLabel = "LAUNCHER", description = "The bin/attune of another build to measure too.")
-private @Nullable Path earlier;
+    @Option(
+            names = "--earlier",
+            paramLabel = "LAUNCHER",
+            description = "The bin/attune of another build to measure too.")
+    private @Nullable Path earlier;
 
     private FacadeLoad() {}
 
@@ -92,52 +95,64 @@ private @Nullable Path earlier;
     public Integer call() throws Exception {
         Path work = Files.createTempDirectory("attune-bench");
         Results results = new Results(earlier == null ? List.of(OURS, THEIRS) : List.of(OURS, THEIRS, EARLIER));
-List<Served> targets = new ArrayList<>();
-List<ContenderCluster> nodes = new ArrayList<>();
-try (RealServers real = new RealServers(work, FIRST_REAL_PORT)) {
-if (spring != null) real.spring(spring);
-if (consul != null) real.consul(consul);
-if (etcd != null) real.etcd(etcd);
-nodes.add(startNode(OURS, Path.of(Contender.Attune.LAUNCHER), FIRST_PORT, work, targets));
-if (earlier != null) nodes.add(startNode(EARLIER, earlier, FIRST_EARLIER_PORT, work, targets));
-for (Dialect each : only) {
-Integer port = real.ports().get(each);
-if (port != null) targets.add(new Served(THEIRS, each, port, "none", RestClient.of("127.0.0.1:" + port), null));
-}
-for (int round = 0; round < rounds; round++)
-for (Served each : targets) measure(each, chooseWarmSeconds(each, round), results);
-System.out.println(results.markdown());
-return 0;
-} finally {
-for (ContenderCluster each : nodes) each.close();
-FileTrees.delete(work);
-}
-}
+        List<Served> targets = new ArrayList<>();
+        List<ContenderCluster> nodes = new ArrayList<>();
+        try (RealServers real = new RealServers(work, FIRST_REAL_PORT)) {
+            if (spring != null) real.spring(spring);
+            if (consul != null) real.consul(consul);
+            if (etcd != null) real.etcd(etcd);
+            nodes.add(startNode(OURS, Path.of(Contender.Attune.LAUNCHER), FIRST_PORT, work, targets));
+            if (earlier != null) nodes.add(startNode(EARLIER, earlier, FIRST_EARLIER_PORT, work, targets));
+            for (Dialect each : only) {
+                Integer port = real.ports().get(each);
+                if (port != null)
+                    targets.add(new Served(THEIRS, each, port, "none", RestClient.of("127.0.0.1:" + port), null));
+            }
+            for (int round = 0; round < rounds; round++)
+                for (Served each : targets) measure(each, chooseWarmSeconds(each, round), results);
+            System.out.println(results.markdown());
+            return 0;
+        } finally {
+            for (ContenderCluster each : nodes) each.close();
+            FileTrees.delete(work);
+        }
+    }
 
-private static int chooseWarmSeconds(Served served, int round) {
-int seconds = round == 0 ? WARM_SECONDS : 1;
-if (!served.system.equals(THEIRS)) return seconds;
-return served.dialect == Dialect.SPRING_CONFIG ? 3 * seconds : 1;
-}
+    private static int chooseWarmSeconds(Served served, int round) {
+        int seconds = round == 0 ? WARM_SECONDS : 1;
+        if (!served.system.equals(THEIRS)) return seconds;
+        return served.dialect == Dialect.SPRING_CONFIG ? 3 * seconds : 1;
+    }
 
-/** Starts a node with all compatibility APIs, and adds the selected ones to the targets. */
-private ContenderCluster startNode(String system, Path launcher, int firstPort, Path work, List<Served> targets) throws Exception {
-Path directory = Files.createDirectory(work.resolve(system));
-List<String> options = FACADES.stream().map(name -> "--facade=" + name + "=127.0.0.1:" + port(firstPort, name) + ",anonymous=" + directory.resolve("attune.token") + (name.equals("openfeature") ? ",app=fleet" : "")).toList();
-var attune = Contender.Attune.launched("attune", launcher, options, directory);
-ContenderCluster cluster = ContenderCluster.start(attune, 1, directory);
-for (Dialect each : only) targets.add(toTarget(system, each, port(firstPort, each.facade) + each.portsAbove, cluster, attune.token()));
-return cluster;
-}
+    /** Starts a node with all compatibility APIs, and adds the selected ones to the targets. */
+    private ContenderCluster startNode(String system, Path launcher, int firstPort, Path work, List<Served> targets)
+            throws Exception {
+        Path directory = Files.createDirectory(work.resolve(system));
+        List<String> options = FACADES.stream()
+                .map(name -> "--facade=" + name + "=127.0.0.1:" + port(firstPort, name) + ",anonymous="
+                        + directory.resolve("attune.token") + (name.equals("openfeature") ? ",app=fleet" : ""))
+                .toList();
+        var attune = Contender.Attune.launched("attune", launcher, options, directory);
+        ContenderCluster cluster = ContenderCluster.start(attune, 1, directory);
+        for (Dialect each : only)
+            targets.add(
+                    toTarget(system, each, port(firstPort, each.facade) + each.portsAbove, cluster, attune.token()));
+        return cluster;
+    }
 
-private static int port(int firstPort, String facade) {
-return firstPort + 10 * FACADES.indexOf(facade);
-}
+    private static int port(int firstPort, String facade) {
+        return firstPort + 10 * FACADES.indexOf(facade);
+    }
 
-private static Served toTarget(String system, Dialect dialect, int port, ContenderCluster cluster, String token) {
-RestClient node = RestClient.of(cluster.endpoints().get(0)).withToken(token);
+    private static Served toTarget(String system, Dialect dialect, int port, ContenderCluster cluster, String token) {
+        RestClient node = RestClient.of(cluster.endpoints().get(0)).withToken(token);
         return new Served(
-                system, dialect, port, token, dialect.writesItself() ? RestClient.of("127.0.0.1:" + port) : node, () -> {
+                system,
+                dialect,
+                port,
+                token,
+                dialect.writesItself() ? RestClient.of("127.0.0.1:" + port) : node,
+                () -> {
                     cluster.nodes().get(0).collect();
                     return node.metric("attune_heap_used_bytes");
                 });

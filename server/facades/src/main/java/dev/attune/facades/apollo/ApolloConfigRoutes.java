@@ -158,7 +158,7 @@ final class ApolloConfigRoutes implements Routes {
     private static Reply raw(String namespace, Namespaces.Served served) {
         String whole = served.configurations().get(Namespaces.CONTENT);
         boolean hasKeys = Namespaces.fileOf(namespace).toLowerCase(Locale.ROOT).endsWith(".properties");
-return text(hasKeys || whole == null ? PropertiesText.of(served.configurations()) : whole);
+        return text(hasKeys || whole == null ? PropertiesText.of(served.configurations()) : whole);
     }
 
     private CompletableFuture<Reply> notifications(Request request) {

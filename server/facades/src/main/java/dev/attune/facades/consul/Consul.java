@@ -45,8 +45,7 @@ public final class Consul implements ForeignProtocol {
         ConsulParameters checked = new ConsulParameters(table, datacenter);
         ConsulStatusRoutes status = new ConsulStatusRoutes(services.host(), datacenter);
         status.mount(checked);
-        RevisionClock clock =
-                new RevisionClock( System::nanoTime);
+        RevisionClock clock = new RevisionClock(System::nanoTime);
         services.vertx().setPeriodic(SAMPLE_MILLIS, tick -> {
             clock.sample(services.host().cluster().get().revision());
             status.sample();

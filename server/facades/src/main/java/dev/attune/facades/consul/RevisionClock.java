@@ -19,7 +19,7 @@ final class RevisionClock {
     }
 
     /** Records the latest revision. */
-synchronized void sample(long revision) {
+    synchronized void sample(long revision) {
         long now = nanoTime.getAsLong();
         if (revision > expiredRevision) firstSeenNanos.putIfAbsent(revision, now);
         while (!firstSeenNanos.isEmpty() && now - firstSeenNanos.firstEntry().getValue() >= AGE_MAX.toNanos())

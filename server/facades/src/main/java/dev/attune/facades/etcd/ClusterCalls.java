@@ -54,9 +54,10 @@ final class ClusterCalls {
                 new EtcdCall<>(
                         "Cluster/MemberList",
                         "cluster/member/list",
-                        Permission.READ_KEYS,
+                        // As in etcd 3.4, because Patroni reads the list before it logs in.
+                        Permission.PUBLIC,
                         MemberListRequest.getDefaultInstance(),
-                        this::members),
+                        (caller, origin, request) -> members(origin, request)),
                 new EtcdCall<>(
                         "Maintenance/Status",
                         "maintenance/status",
@@ -85,12 +86,11 @@ final class ClusterCalls {
         });
     }
 
-    private CompletableFuture<MemberListResponse> members(
-            Principal caller, Supplier<String> origin, MemberListRequest asked) {
+    private CompletableFuture<MemberListResponse> members(Supplier<String> origin, MemberListRequest asked) {
         if (asked.getLinearizable() && !ready.getAsBoolean()) throw LeaderGuard.noLeader();
         List<String> addresses = nodes.isEmpty() ? List.of(origin.get()) : nodes;
-        return keys.revision(caller).thenApply(revision -> MemberListResponse.newBuilder()
-                .setHeader(ResponseMapper.header(revision))
+        return CompletableFuture.completedFuture(MemberListResponse.newBuilder()
+                .setHeader(ResponseMapper.header(0))
                 .addMembers(Member.newBuilder()
                         .setID(ResponseMapper.ONLY)
                         .setName("attune")

@@ -66,7 +66,10 @@ final class EnvironmentRoutes implements Routes {
                         "/{name}/{profiles}/{label}/{path*}",
                         Permission.KNOWN,
                         "file",
-                        request -> request.query("useDefaultLabel").isPresent() ? text(request, "", request.path("label") + "/" + request.path("path")) : text(request, request.path("label"), request.path("path"))).query("useDefaultLabel", "as above")
+                        request -> request.query("useDefaultLabel").isPresent()
+                                ? text(request, "", request.path("label") + "/" + request.path("path"))
+                                : text(request, request.path("label"), request.path("path")))
+                .query("useDefaultLabel", "as above")
                 .query(RESOLVE, "as above"));
     }
 

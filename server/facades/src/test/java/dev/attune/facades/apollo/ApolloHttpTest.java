@@ -103,10 +103,11 @@ final class ApolloHttpTest {
                 .startsWith("200");
     }
 
-@Test
-void rawProperties_withAKeyNamedContent_haveAllKeys() throws Exception {
-server.release("pages", "home.properties", "content=text\ntitle=Home\n");
+    @Test
+    void rawProperties_withAKeyNamedContent_haveAllKeys() throws Exception {
+        server.release("pages", "home.properties", "content=text\ntitle=Home\n");
 
-assertThat(server.call("GET", "/configfiles/raw/pages/default/home", "")).contains("content=text", "title=Home");
-}
+        assertThat(server.call("GET", "/configfiles/raw/pages/default/home", ""))
+                .contains("content=text", "title=Home");
+    }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class RevisionClockTest {
     private long seconds;
-    private final RevisionClock clock = new RevisionClock( () -> TimeUnit.SECONDS.toNanos(seconds));
+    private final RevisionClock clock = new RevisionClock(() -> TimeUnit.SECONDS.toNanos(seconds));
 
     private void sample(long atSeconds, long latest) {
         seconds = atSeconds;

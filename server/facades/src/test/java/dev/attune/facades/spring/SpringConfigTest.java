@@ -82,11 +82,11 @@ final class SpringConfigTest {
                 .isEqualTo("200 listen ${port}");
     }
 
-@Test
-void fileInAFolder_isServedWithAndWithoutALabel() throws Exception {
-server.release("proxy", "conf.d/site.conf", "listen 80");
+    @Test
+    void fileInAFolder_isServedWithAndWithoutALabel() throws Exception {
+        server.release("proxy", "conf.d/site.conf", "listen 80");
 
-for (String path : List.of("main/conf.d/site.conf", "conf.d/site.conf?useDefaultLabel"))
-assertThat(get("/proxy/default/" + path, "Accept", "*/*")).isEqualTo("200 listen 80");
-}
+        for (String path : List.of("main/conf.d/site.conf", "conf.d/site.conf?useDefaultLabel"))
+            assertThat(get("/proxy/default/" + path, "Accept", "*/*")).isEqualTo("200 listen 80");
+    }
 }

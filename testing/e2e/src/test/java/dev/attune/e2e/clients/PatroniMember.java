@@ -24,7 +24,9 @@ final class PatroniMember implements AutoCloseable {
     /** @param store the section of Patroni's configuration that names etcd or Consul */
     PatroniMember(String scope, String name, String store) throws IOException {
         // 20 seconds is the shortest TTL that Patroni supports.
-        Path configuration = Files.writeString(directory.resolve("patroni.yml"), """
+        Path configuration = Files.writeString(
+                directory.resolve("patroni.yml"),
+                """
                 scope: %1$s
                 name: %2$s
                 %3$s
@@ -42,11 +44,21 @@ final class PatroniMember implements AutoCloseable {
                   basebackup: [no-sync, {checkpoint: fast}]
                   authentication: {superuser: {username: postgres}, replication: {username: replicator}}
                   parameters: {unix_socket_directories: '', fsync: 'off', shared_buffers: 8MB, dynamic_shared_memory_type: mmap}
-                """.formatted(scope, name, store, restPort, sqlPort, directory, programs));
+                """
+                        .formatted(scope, name, store, restPort, sqlPort, directory, programs));
         for (Path each : List.of(directory, configuration))
-            Files.setOwner(each, each.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
-        process = ProcessLauncher.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "patroni", configuration.toString())
-                .cleanEnvironment().in(directory).start();
+            Files.setOwner(
+                    each, each.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
+        process = ProcessLauncher.of(
+                        "setpriv",
+                        "--reuid=postgres",
+                        "--regid=postgres",
+                        "--clear-groups",
+                        "patroni",
+                        configuration.toString())
+                .cleanEnvironment()
+                .in(directory)
+                .start();
     }
 
     private static Path findPrograms() throws IOException {
@@ -60,9 +72,18 @@ final class PatroniMember implements AutoCloseable {
         return RestClient.of("127.0.0.1:" + restPort).tryGet("/" + role).isPresent();
     }
 
-    /** Returns what {@code psql} prints for the statements, including errors. */
+    /** Returns the output of the statements, including errors. */
     String query(String sql) throws IOException, InterruptedException {
-        return ProcessLauncher.of(programs.resolve("psql").toString(), "-qAtX", "--host=127.0.0.1", "--port=" + sqlPort, "--username=postgres", "--command=" + sql).run().text().strip();
+        return ProcessLauncher.of(
+                        programs.resolve("psql").toString(),
+                        "-qAtX",
+                        "--host=127.0.0.1",
+                        "--port=" + sqlPort,
+                        "--username=postgres",
+                        "--command=" + sql)
+                .run()
+                .text()
+                .strip();
     }
 
     String lastLines() {
@@ -73,7 +94,15 @@ final class PatroniMember implements AutoCloseable {
     void kill() throws IOException {
         process.kill();
         try {
-            ProcessLauncher.of("setpriv", "--reuid=postgres", programs.resolve("pg_ctl").toString(), "stop", "--mode=immediate", "--pgdata=data").in(directory).run();
+            ProcessLauncher.of(
+                            "setpriv",
+                            "--reuid=postgres",
+                            programs.resolve("pg_ctl").toString(),
+                            "stop",
+                            "--mode=immediate",
+                            "--pgdata=data")
+                    .in(directory)
+                    .run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.attune.harness.rest.RestClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,10 +28,11 @@ final class ComparedServer {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern LABEL = Pattern.compile("<(revision|session) \\d+>");
     private static final Pattern SESSION = Pattern.compile("\\p{XDigit}{8}-[-\\p{XDigit}]{27}");
-    private static final Set<String> REVISION_FIELDS = Set.of("CreateIndex", "ModifyIndex", "create_revision", "mod_revision", "rev");
+    private static final Set<String> REVISION_FIELDS =
+            Set.of("CreateIndex", "ModifyIndex", "create_revision", "mod_revision", "rev");
 
     private final String url;
-private final String authorization;
+    private final String authorization;
     private final Map<String, String> labels = new HashMap<>(Map.of("0", "0"));
     private final Map<String, String> values = new HashMap<>();
     private int step;
@@ -42,9 +42,9 @@ private final String authorization;
 
     record Response(int statusCode, String body, Optional<String> index, Optional<String> location) {}
 
-ComparedServer(String url, String authorization) {
-this.url = url;
-this.authorization = authorization;
+    ComparedServer(String url, String authorization) {
+        this.url = url;
+        this.authorization = authorization;
     }
 
     void beginStep() {
@@ -52,45 +52,58 @@ this.authorization = authorization;
     }
 
     Response send(Call call) throws IOException {
-HttpURLConnection connection = open(call);
-int status = connection.getResponseCode();
-try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-return new Response(status, body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8),
-Optional.ofNullable(connection.getHeaderField("X-Consul-Index")), Optional.ofNullable(connection.getHeaderField("Location")));
-}
-}
+        HttpURLConnection connection = open(call);
+        int status = connection.getResponseCode();
+        try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            return new Response(
+                    status,
+                    body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8),
+                    Optional.ofNullable(connection.getHeaderField("X-Consul-Index")),
+                    Optional.ofNullable(connection.getHeaderField("Location")));
+        }
+    }
 
-/** Returns the lines of an endless response. The caller closes the stream. */
-Stream<String> stream(Call call) throws IOException {
-HttpURLConnection connection = open(call);
-return new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8)).lines().onClose(connection::disconnect);
-}
+    /** Returns the lines of an endless response. The caller closes the stream. */
+    Stream<String> stream(Call call) throws IOException {
+        HttpURLConnection connection = open(call);
+        return new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8))
+                .lines()
+                .onClose(connection::disconnect);
+    }
 
-// RestClient cannot read the trailers of etcd's errors.
-private HttpURLConnection open(Call call) throws IOException {
-HttpURLConnection connection = (HttpURLConnection) URI.create(url + resolve(call.path())).toURL().openConnection();
-connection.setRequestMethod(call.method());
-connection.setInstanceFollowRedirects(false);
-connection.setReadTimeout((int) TimeUnit.MINUTES.toMillis(1));
-if (!authorization.isEmpty()) connection.setRequestProperty("Authorization", authorization);
-if (!call.body().isEmpty()) {
-connection.setDoOutput(true);
-connection.getOutputStream().write(resolve(call.body()).replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-}
-return connection;
-}
+    // RestClient cannot read the trailers of etcd's errors.
+    private HttpURLConnection open(Call call) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection)
+                URI.create(url + resolve(call.path())).toURL().openConnection();
+        connection.setRequestMethod(call.method());
+        connection.setInstanceFollowRedirects(false);
+        connection.setReadTimeout((int) TimeUnit.MINUTES.toMillis(1));
+        if (!authorization.isEmpty()) connection.setRequestProperty("Authorization", authorization);
+        if (!call.body().isEmpty()) {
+            connection.setDoOutput(true);
+            connection
+                    .getOutputStream()
+                    .write(resolve(call.body()).replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        }
+        return connection;
+    }
 
-private String resolve(String text) {
-        return LABEL.matcher(text).replaceAll(label -> Objects.requireNonNull(values.get(label.group()), label.group()));
+    private String resolve(String text) {
+        return LABEL.matcher(text)
+                .replaceAll(label -> Objects.requireNonNull(values.get(label.group()), label.group()));
     }
 
     /** Returns a body with labels in place of revisions and session ids. Plain text becomes a JSON string. */
     JsonNode parse(String body) throws IOException {
-        String text = SESSION.matcher(body).replaceAll(id -> label("session", id.group())).strip();
+        String text = SESSION.matcher(body)
+                .replaceAll(id -> label("session", id.group()))
+                .strip();
         if (!text.startsWith("{") && !text.startsWith("[")) return new TextNode(text);
         JsonNode json = JSON.readTree(text);
         for (String field : REVISION_FIELDS)
-            for (JsonNode parent : json.findParents(field)) ((ObjectNode) parent).put(field, label("revision", parent.path(field).asText()));
+            for (JsonNode parent : json.findParents(field))
+                ((ObjectNode) parent)
+                        .put(field, label("revision", parent.path(field).asText()));
         return json;
     }
 

@@ -49,9 +49,18 @@ final class ConsulDifferentialIT {
     void start(@TempDir Path directory) throws Exception {
         List<Integer> ports = Ports.free(3);
         // Gossip uses UDP, for which Ports occupies 127.0.0.1.
-agent = ProcessLauncher.of("consul", "agent", "-dev", "-node=n1", "-log-level=warn", "-bind=127.0.0.2", "-client=127.0.0.1",
-                "-hcl=disable_update_check = true connect { enabled = false }",
-                "-hcl=ports { http = %s server = %s serf_lan = %s serf_wan = -1 dns = -1 grpc = -1 }".formatted(ports.get(0), ports.get(1), ports.get(2))).start();
+        agent = ProcessLauncher.of(
+                        "consul",
+                        "agent",
+                        "-dev",
+                        "-node=n1",
+                        "-log-level=warn",
+                        "-bind=127.0.0.2",
+                        "-client=127.0.0.1",
+                        "-hcl=disable_update_check = true connect { enabled = false }",
+                        "-hcl=ports { http = %s server = %s serf_lan = %s serf_wan = -1 dns = -1 grpc = -1 }"
+                                .formatted(ports.get(0), ports.get(1), ports.get(2)))
+                .start();
         facade = new RunningFacade(new Consul(), directory);
         RestClient client = RestClient.of("127.0.0.1:" + ports.get(0));
         await().until(() -> client.tryGet("/v1/health/node/n1").orElse("").contains("passing"));
@@ -69,10 +78,16 @@ agent = ProcessLauncher.of("consul", "agent", "-dev", "-node=n1", "-log-level=wa
         server.beginStep();
         ComparedServer.Response response = server.send(call);
         int status = response.statusCode();
-        // The index of an empty result is the store's revision in Attune, and the index of a table or tombstone in Consul.
+        // The index of an empty result is the store's revision in Attune, and the index of a table or tombstone in
+        // Consul.
         boolean hasIndex = status == 200 && call.path().startsWith("/v1/kv/");
-        return new Observation(status, normalize(server.parse(status == 301 ? "" : response.body())),
-                response.index().filter(index -> hasIndex).map(index -> server.label("revision", index)).orElse(""),
+        return new Observation(
+                status,
+                normalize(server.parse(status == 301 ? "" : response.body())),
+                response.index()
+                        .filter(index -> hasIndex)
+                        .map(index -> server.label("revision", index))
+                        .orElse(""),
                 response.location().orElse(""));
     }
 
@@ -80,7 +95,8 @@ agent = ProcessLauncher.of("consul", "agent", "-dev", "-node=n1", "-log-level=wa
         // A read-only transaction of Consul repeats its headers in the body.
         if (body.has("Results")) ((ObjectNode) body).retain("Results", "Errors");
         // Messages quote indexes.
-        for (JsonNode error : body.findParents("What")) ((ObjectNode) error).put("What", error.path("What").asText().replaceAll("\\d+ != \\d+", ""));
+        for (JsonNode error : body.findParents("What"))
+            ((ObjectNode) error).put("What", error.path("What").asText().replaceAll("\\d+ != \\d+", ""));
         // See intendedDifference_plainWriteKeepsTheLockIndex.
         for (JsonNode entry : body.findParents("Key"))
             if (entry.path("Key").asText().equals(ConsulRequests.MIXED_KEY)) ((ObjectNode) entry).remove("LockIndex");
@@ -136,15 +152,32 @@ agent = ProcessLauncher.of("consul", "agent", "-dev", "-node=n1", "-log-level=wa
     }
 
     @ParameterizedTest
-    @CsvSource({"GET, kv//a?raw", "PUT, kv/a//b/", "GET, kv/a/../b", "GET, kv/", "GET, kv/a?index=x", "GET, kv/a?stale&consistent", "GET, kv/a?cached&consistent",
-        "GET, catalog/datacenters", "GET, session/info/ID", "PUT, session/renew/ID", "PUT, session/destroy/ID", "PUT, kv/a?acquire=ID", "PUT, kv/a?release=ID"})
+    @CsvSource({
+        "GET, kv//a?raw",
+        "PUT, kv/a//b/",
+        "GET, kv/a/../b",
+        "GET, kv/",
+        "GET, kv/a?index=x",
+        "GET, kv/a?stale&consistent",
+        "GET, kv/a?cached&consistent",
+        "GET, catalog/datacenters",
+        "GET, session/info/ID",
+        "PUT, session/renew/ID",
+        "PUT, session/destroy/ID",
+        "PUT, kv/a?acquire=ID",
+        "PUT, kv/a?release=ID"
+    })
     void unusualRequest_getsTheSameResponse(String method, String path) throws Exception {
         compare(method, path.replace("ID", "11111111-1111-1111-1111-111111111111"), "");
     }
 
     /** Attune words these errors itself, and reports a client's mistake as HTTP 400, which clients do not retry. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             500 | 500 | PUT | kv/x?dc=staging        | ""
             400 | 400 | PUT | kv/x?ns=team           | ""
             400 | 400 | PUT | kv/x%00y               | ""
@@ -168,7 +201,8 @@ agent = ProcessLauncher.of("consul", "agent", "-dev", "-node=n1", "-log-level=wa
             200 | 400 | PUT | txn                    | [{}]
             200 | 404 | GET | catalog/services       | ""
             """)
-    void intendedDifference_errors(int consulStatus, int attuneStatus, String method, String path, String body) throws Exception {
+    void intendedDifference_errors(int consulStatus, int attuneStatus, String method, String path, String body)
+            throws Exception {
         Call call = new Call(method, "/v1/" + path, body);
 
         assertThat(consul.send(call).statusCode()).isEqualTo(consulStatus);
@@ -192,21 +226,22 @@ agent = ProcessLauncher.of("consul", "agent", "-dev", "-node=n1", "-log-level=wa
     void intendedDifference_keyDeletedAndSetInOneTransactionKeepsItsCreateIndex() throws Exception {
         compare("PUT", "kv/replaced", "1");
         JsonNode created = compare("GET", "kv/replaced", "").findPath("CreateIndex");
-        Call replace = new Call("PUT", "/v1/txn", "[{'KV':{'Verb':'delete','Key':'replaced'}},{'KV':{'Verb':'set','Key':'replaced'}}]");
+        Call replace = new Call(
+                "PUT", "/v1/txn", "[{'KV':{'Verb':'delete','Key':'replaced'}},{'KV':{'Verb':'set','Key':'replaced'}}]");
 
         assertThat(observe(consul, replace).body().findPath("CreateIndex")).isNotEqualTo(created);
         assertThat(observe(attune, replace).body().findPath("CreateIndex")).isEqualTo(created);
     }
 
-/** Consul 1.7.3 returns an index that the key does not get. Its later versions do as Attune does. */
-@Test
-void intendedDifference_transactionThatSetsAnEqualValueReturnsTheKeysIndex() throws Exception {
-String set = "[{'KV':{'Verb':'set','Key':'equal'}}]";
-JsonNode index = compare("PUT", "txn", set).findPath("ModifyIndex");
-Call again = new Call("PUT", "/v1/txn", set);
+    /** Consul 1.7.3 returns an index that the key does not get. Its later versions do as Attune does. */
+    @Test
+    void intendedDifference_transactionThatSetsAnEqualValueReturnsTheKeysIndex() throws Exception {
+        String set = "[{'KV':{'Verb':'set','Key':'equal'}}]";
+        JsonNode index = compare("PUT", "txn", set).findPath("ModifyIndex");
+        Call again = new Call("PUT", "/v1/txn", set);
 
-assertThat(observe(consul, again).status()).isEqualTo(200);
-assertThat(observe(attune, again).body().findPath("ModifyIndex")).isEqualTo(index);
-assertThat(compare("GET", "kv/equal", "").findPath("ModifyIndex")).isEqualTo(index);
-}
+        assertThat(observe(consul, again).status()).isEqualTo(200);
+        assertThat(observe(attune, again).body().findPath("ModifyIndex")).isEqualTo(index);
+        assertThat(compare("GET", "kv/equal", "").findPath("ModifyIndex")).isEqualTo(index);
+    }
 }

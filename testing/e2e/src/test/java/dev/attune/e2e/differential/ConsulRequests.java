@@ -23,7 +23,8 @@ final class ConsulRequests {
     private static final List<String> PREFIXES = List.of("k/", "k/a", "k/a/", "k/lock/", "k/none");
     private static final List<String> WRITING_VERBS = List.of("set", "cas", "lock", "unlock");
     private static final List<String> DELETING_VERBS = List.of("delete", "delete-cas", "delete-tree");
-    private static final List<String> READING_VERBS = List.of("get", "get-tree", "check-index", "check-session", "check-not-exists");
+    private static final List<String> READING_VERBS =
+            List.of("get", "get-tree", "check-index", "check-session", "check-not-exists");
 
     private final Random random;
     private final List<String> sessions = new ArrayList<>();
@@ -38,7 +39,8 @@ final class ConsulRequests {
     void learn(JsonNode response) {
         if (response.has("ID")) sessions.add(response.path("ID").asText());
         if (sessions.size() > 3) sessions.remove(0);
-        for (JsonNode each : response.findParents("Key")) entries.put(each.path("Key").asText(), each);
+        for (JsonNode each : response.findParents("Key"))
+            entries.put(each.path("Key").asText(), each);
     }
 
     Call next() {
@@ -47,27 +49,57 @@ final class ConsulRequests {
         return switch (sessions.isEmpty() ? 0 : random.nextInt(20)) {
             case 0 -> createSession();
             case 1 -> new Call("PUT", "/v1/session/" + pick("renew/", "destroy/") + session(lock), "");
-            case 2 -> new Call("GET", "/v1/session/" + pick("list", "node/n1", "node/other", "info/" + pick(sessions)), "");
+            case 2 ->
+                new Call("GET", "/v1/session/" + pick("list", "node/n1", "node/other", "info/" + pick(sessions)), "");
             case 3, 4, 5 -> write(key, pick("dc=dc1", "", "cas=" + index(key)));
             case 6, 7 -> write(lock, "acquire=" + pick(sessions));
             case 8 -> write(lock, "release=" + session(lock));
-            case 9 -> new Call("DELETE", pick(path(key), path(key) + "cas=" + index(key), path(lock) + "cas=" + index(lock), path(pick(PREFIXES)) + flag("recurse")), "");
+            case 9 ->
+                new Call(
+                        "DELETE",
+                        pick(
+                                path(key),
+                                path(key) + "cas=" + index(key),
+                                path(lock) + "cas=" + index(lock),
+                                path(pick(PREFIXES)) + flag("recurse")),
+                        "");
             case 10, 11 -> read(pick(key, lock), pick("", flag("raw")));
-            case 12, 13 -> read(pick(PREFIXES), pick(flag("recurse"), flag("keys"), flag("keys") + pick("&separator=/", "&separator=%2F", "&seperator=a")));
+            case 12, 13 ->
+                read(
+                        pick(PREFIXES),
+                        pick(
+                                flag("recurse"),
+                                flag("keys"),
+                                flag("keys") + pick("&separator=/", "&separator=%2F", "&seperator=a")));
             default -> transaction();
         };
     }
 
     private Call createSession() {
         List<String> fields = new ArrayList<>(List.of(field("LockDelay", pick("0", "'0s'", "'0ms'"))));
-        for (String each : List.of(field("Name", "'job é'"), field("Node", "'n1'"), field("TTL", pick("'3600s'", "'1h0m0s'", "'0s'", "''")),
-                field("Behavior", pick("'delete'", "'release'")), field(pick("Checks", "NodeChecks"), pick("[]", "['serfHealth']"))))
+        for (String each : List.of(
+                field("Name", "'job é'"),
+                field("Node", "'n1'"),
+                field("TTL", pick("'3600s'", "'1h0m0s'", "'0s'", "''")),
+                field("Behavior", pick("'delete'", "'release'")),
+                field(pick("Checks", "NodeChecks"), pick("[]", "['serfHealth']"))))
             if (random.nextBoolean()) fields.add(each);
         return new Call("PUT", "/v1/session/create", "{" + String.join(",", fields) + "}");
     }
 
     private Call read(String key, String query) {
-        return new Call("GET", path(key) + query + "&" + pick("", flag("stale"), flag("consistent"), "pretty", "index=0&wait=5m", "index=1&wait=1000us", "stale&max_stale=2s"), "");
+        return new Call(
+                "GET",
+                path(key) + query + "&"
+                        + pick(
+                                "",
+                                flag("stale"),
+                                flag("consistent"),
+                                "pretty",
+                                "index=0&wait=5m",
+                                "index=1&wait=1000us",
+                                "stale&max_stale=2s"),
+                "");
     }
 
     private Call write(String key, String query) {
@@ -82,9 +114,16 @@ final class ConsulRequests {
             String verb = pick(random.nextBoolean() ? changing : READING_VERBS);
             boolean usesSession = verb.endsWith("lock") || verb.endsWith("session");
             String key = pick(verb.endsWith("tree") ? PREFIXES : usesSession ? LOCK_KEYS : PLAIN_KEYS);
-            String value = Base64.getEncoder().encodeToString(("value " + uniqueValue++).getBytes(StandardCharsets.UTF_8));
-            String fields = String.join(",", field("Verb", "'" + verb + "'"), field("Key", "'" + key + "'"), field("Value", !WRITING_VERBS.contains(verb) ? "null" : "'" + value + "'"),
-                    field("Flags", flags()), field("Index", index(key)), field("Session", "'" + (usesSession ? session(key) : "") + "'"));
+            String value =
+                    Base64.getEncoder().encodeToString(("value " + uniqueValue++).getBytes(StandardCharsets.UTF_8));
+            String fields = String.join(
+                    ",",
+                    field("Verb", "'" + verb + "'"),
+                    field("Key", "'" + key + "'"),
+                    field("Value", !WRITING_VERBS.contains(verb) ? "null" : "'" + value + "'"),
+                    field("Flags", flags()),
+                    field("Index", index(key)),
+                    field("Session", "'" + (usesSession ? session(key) : "") + "'"));
             operations.add("{" + field("KV", "{" + fields + "}") + pick("", ",'Node':null,'Service':null") + "}");
         }
         return new Call("PUT", "/v1/txn", operations.toString());
@@ -116,7 +155,9 @@ final class ConsulRequests {
     }
 
     private String session(String key) {
-        return random.nextInt(4) == 0 ? pick(sessions) : lastSeen(key).path("Session").asText(pick(sessions));
+        return random.nextInt(4) == 0
+                ? pick(sessions)
+                : lastSeen(key).path("Session").asText(pick(sessions));
     }
 
     private JsonNode lastSeen(String key) {

@@ -136,20 +136,31 @@ final class EtcdGatewayDifferentialIT {
     void watchFromAFutureRevision_skipsEarlierEvents() throws Exception {
         Call put = post("kv/put", "{'key':'Zg=='}");
         for (ComparedServer server : List.of(etcd, attune)) {
-            long start = server.parse(server.send(put).body()).at("/header/revision").asLong() + 5;
-            try (Stream<String> lines = server.stream(post("watch", "{'create_request':{'key':'Zg==','start_revision':" + start + "}}"))) {
+            long start =
+                    server.parse(server.send(put).body()).at("/header/revision").asLong() + 5;
+            try (Stream<String> lines =
+                    server.stream(post("watch", "{'create_request':{'key':'Zg==','start_revision':" + start + "}}"))) {
                 Iterator<String> next = lines.iterator();
                 assertThat(next.next()).contains("\"created\":true");
 
                 for (int i = 0; i < 5; i++) server.send(put);
 
-                assertThat(new ObjectMapper().readTree(next.next()).findPath("mod_revision").asLong()).isGreaterThanOrEqualTo(start);
+                assertThat(new ObjectMapper()
+                                .readTree(next.next())
+                                .findPath("mod_revision")
+                                .asLong())
+                        .isGreaterThanOrEqualTo(start);
             }
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{'create_request':{'key':'eg==','range_end':'YQ=='}}", "{'create_request':{'range_end':'AA=='}}", "{'progress_request':{}}"})
+    @ValueSource(
+            strings = {
+                "{'create_request':{'key':'eg==','range_end':'YQ=='}}",
+                "{'create_request':{'range_end':'AA=='}}",
+                "{'progress_request':{}}"
+            })
     void unusualWatch_getsTheSameFirstResponse(String body) throws Exception {
         assertThat(readFirstResponse(attune, body)).isEqualTo(readFirstResponse(etcd, body));
     }
@@ -164,16 +175,22 @@ final class EtcdGatewayDifferentialIT {
     void locksAndElections_getTheSameResponses() throws Exception {
         String name = "{'name':'Zf8='";
         compare("lease/grant", "{'ID':77,'TTL':3600}");
-        JsonNode leader = compare("election/campaign", name + ",'lease':77,'value':'MQ=='}").required("leader");
+        JsonNode leader = compare("election/campaign", name + ",'lease':77,'value':'MQ=='}")
+                .required("leader");
         ObjectNode earlierLeader = leader.<ObjectNode>deepCopy().put("rev", 1);
-        for (Call call : List.of(post("election/campaign", name + ",'lease':77,'value':'Mg=='}"),
-                post("election/proclaim", "{'leader':" + earlierLeader + ",'value':'Mw=='}"), post("election/resign", "{'leader':" + earlierLeader + "}"),
-                post("election/resign", "{}"), post("election/proclaim", "{'leader':" + leader + ",'value':'NA=='}"), post("election/resign", "{'leader':" + leader + "}"))) {
+        for (Call call : List.of(
+                post("election/campaign", name + ",'lease':77,'value':'Mg=='}"),
+                post("election/proclaim", "{'leader':" + earlierLeader + ",'value':'Mw=='}"),
+                post("election/resign", "{'leader':" + earlierLeader + "}"),
+                post("election/resign", "{}"),
+                post("election/proclaim", "{'leader':" + leader + ",'value':'NA=='}"),
+                post("election/resign", "{'leader':" + leader + "}"))) {
             compare(call);
             compare("election/leader", name + "}");
         }
 
-        String key = "{'key':" + compare("lock/lock", "{'name':'bA==','lease':77}").required("key") + "}";
+        String key =
+                "{'key':" + compare("lock/lock", "{'name':'bA==','lease':77}").required("key") + "}";
         assertThat(compare("kv/range", key).has("kvs")).isTrue();
         compare("lock/unlock", key);
         assertThat(compare("kv/range", key).has("kvs")).isFalse();
@@ -183,15 +200,22 @@ final class EtcdGatewayDifferentialIT {
     @ParameterizedTest
     @CsvSource({"maintenance/status, '', dbSize dbSizeInUse", "cluster/member/list, /members/0, peerURLs"})
     void intendedDifference_omittedFields(String path, String pointer, String omitted) throws Exception {
-        ObjectNode expected = ((ObjectNode) observe(etcd, post(path, "{}")).body().at(pointer)).remove(List.of(omitted.split(" ")));
+        ObjectNode expected =
+                ((ObjectNode) observe(etcd, post(path, "{}")).body().at(pointer)).remove(List.of(omitted.split(" ")));
 
-        assertThat(observe(attune, post(path, "{}")).body().at(pointer).fieldNames()).toIterable()
-                .containsExactlyElementsOf(expected.properties().stream().map(Map.Entry::getKey).toList());
+        assertThat(observe(attune, post(path, "{}")).body().at(pointer).fieldNames())
+                .toIterable()
+                .containsExactlyElementsOf(
+                        expected.properties().stream().map(Map.Entry::getKey).toList());
     }
 
     /** Attune words these errors itself, accepts all of protobuf's JSON, keeps the status of an error in a lock, and serves fewer calls. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             400 | 400 | kv/range          | {
             400 | 400 | kv/range          | {'key':'eA==','sort_order':'descend'}
             400 | 400 | kv/txn            | {'compare':[{'key':'eA==','target':'value'}]}

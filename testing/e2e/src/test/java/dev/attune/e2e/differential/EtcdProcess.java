@@ -17,10 +17,10 @@ final class EtcdProcess implements AutoCloseable {
     private final ManagedChannel channel;
 
     private final Path log;
-private final String url;
+    private final String url;
 
     private EtcdProcess(RunningProcess process, ManagedChannel channel, Path log, String url) {
-this.url = url;
+        this.url = url;
         this.log = log;
         this.process = process;
         this.channel = channel;
@@ -56,10 +56,10 @@ this.url = url;
     }
 
     String url() {
-return url;
-}
+        return url;
+    }
 
-ManagedChannel channel() {
+    ManagedChannel channel() {
         return channel;
     }
 

@@ -36,7 +36,8 @@ final class GatewayRequests {
 
     /** Records the revisions in a response, for later requests. */
     void learn(JsonNode response) {
-        for (String each : response.findValuesAsText("mod_revision")) if (!revisions.contains(each)) revisions.add(each);
+        for (String each : response.findValuesAsText("mod_revision"))
+            if (!revisions.contains(each)) revisions.add(each);
     }
 
     Call next() {
@@ -47,14 +48,29 @@ final class GatewayRequests {
             case 4, 5, 6, 7 -> post("kv/put", put());
             case 8 -> post("kv/deleterange", delete());
             case 9, 10, 11, 12 -> post("kv/range", range());
-            default -> post("kv/txn", object(field("compare", list(this::condition)), field("success", list(this::operation)), maybe("failure", list(this::operation))));
+            default ->
+                post(
+                        "kv/txn",
+                        object(
+                                field("compare", list(this::condition)),
+                                field("success", list(this::operation)),
+                                maybe("failure", list(this::operation))));
         };
     }
 
     /** Returns a watch of all keys that starts in the past. */
     Call watch() {
-        return post("watch", object(field("create_request", object(ALL_KEYS, field("start_revision", revision()), flag("prev_kv"), flag("fragment"),
-                maybe("watch_id", number("7")), maybe("filters", "[" + constant("NOPUT", "NODELETE") + "]")))));
+        return post(
+                "watch",
+                object(field(
+                        "create_request",
+                        object(
+                                ALL_KEYS,
+                                field("start_revision", revision()),
+                                flag("prev_kv"),
+                                flag("fragment"),
+                                maybe("watch_id", number("7")),
+                                maybe("filters", "[" + constant("NOPUT", "NODELETE") + "]")))));
     }
 
     private Call post(String path, String body) {
@@ -62,7 +78,10 @@ final class GatewayRequests {
     }
 
     private String put() {
-        return object(field("key", key()), random.nextInt(8) == 0 ? field("ignore_value", "true") : field("value", value()), flag("prev_kv"),
+        return object(
+                field("key", key()),
+                random.nextInt(8) == 0 ? field("ignore_value", "true") : field("value", value()),
+                flag("prev_kv"),
                 random.nextInt(8) == 0 ? field("ignore_lease", "true") : maybe("lease", lease()));
     }
 
@@ -71,24 +90,36 @@ final class GatewayRequests {
     }
 
     private String range() {
-        return object(keys(), maybe("limit", number("2")), maybe("revision", pick(revision(), revision(), "999999999")), maybe("sort_order", constant("NONE", "ASCEND", "DESCEND")),
-                maybe("sort_target", constant("KEY")), flag("serializable"), flag("keys_only"), flag("count_only"),
-                maybe(pick("min_mod_revision", "max_mod_revision", "min_create_revision", "max_create_revision"), revision()));
+        return object(
+                keys(),
+                maybe("limit", number("2")),
+                maybe("revision", pick(revision(), revision(), "999999999")),
+                maybe("sort_order", constant("NONE", "ASCEND", "DESCEND")),
+                maybe("sort_target", constant("KEY")),
+                flag("serializable"),
+                flag("keys_only"),
+                flag("count_only"),
+                maybe(
+                        pick("min_mod_revision", "max_mod_revision", "min_create_revision", "max_create_revision"),
+                        revision()));
     }
 
     private String condition() {
-        String operand = switch (random.nextInt(5)) {
-            case 0 -> "'VERSION'," + field("version", number(pick("0", "1")));
-            case 1 -> pick("'CREATE',", "1,") + field("create_revision", pick("0", revision()));
-            case 2 -> "'MOD'," + field("mod_revision", revision());
-            case 3 -> pick("'VALUE',", "3,") + field("value", value());
-            default -> "'LEASE'," + field("lease", lease());
-        };
-        return object(keys(), field("target", operand), maybe("result", constant("EQUAL", "GREATER", "LESS", "NOT_EQUAL")));
+        String operand =
+                switch (random.nextInt(5)) {
+                    case 0 -> "'VERSION'," + field("version", number(pick("0", "1")));
+                    case 1 -> pick("'CREATE',", "1,") + field("create_revision", pick("0", revision()));
+                    case 2 -> "'MOD'," + field("mod_revision", revision());
+                    case 3 -> pick("'VALUE',", "3,") + field("value", value());
+                    default -> "'LEASE'," + field("lease", lease());
+                };
+        return object(
+                keys(), field("target", operand), maybe("result", constant("EQUAL", "GREATER", "LESS", "NOT_EQUAL")));
     }
 
     private String operation() {
-        return object(pick(field("request_put", put()), field("request_range", range()), field("request_delete_range", delete())));
+        return object(pick(
+                field("request_put", put()), field("request_range", range()), field("request_delete_range", delete())));
     }
 
     private String keys() {
@@ -108,7 +139,9 @@ final class GatewayRequests {
     }
 
     private String revision() {
-        return revisions.isEmpty() ? "0" : number(revisions.get(revisions.size() - 1 - random.nextInt(Math.min(20, revisions.size()))));
+        return revisions.isEmpty()
+                ? "0"
+                : number(revisions.get(revisions.size() - 1 - random.nextInt(Math.min(20, revisions.size()))));
     }
 
     private String number(String digits) {
@@ -129,11 +162,15 @@ final class GatewayRequests {
     }
 
     private String field(String name, String json) {
-        return "'" + pick(name, UNDERSCORE.matcher(name).replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT))) + "':" + json;
+        return "'"
+                + pick(name, UNDERSCORE.matcher(name).replaceAll(next -> next.group(1)
+                        .toUpperCase(Locale.ROOT))) + "':" + json;
     }
 
     private String object(String... fields) {
-        return Stream.concat(Stream.of(fields), Stream.of(maybe("unknown", "1"))).filter(each -> !each.isEmpty()).collect(Collectors.joining(",", "{", "}"));
+        return Stream.concat(Stream.of(fields), Stream.of(maybe("unknown", "1")))
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining(",", "{", "}"));
     }
 
     private String list(Supplier<String> element) {

@@ -20,7 +20,7 @@ import org.eclipse.aether.resolution.DependencyRequest;
  * Finds libraries with all that they need, as a build of their own would: in the local repository of the build that runs
  * the tests, else where its settings say.
  */
-final class ClassPath {
+public final class ClassPath {
     private ClassPath() {}
 
     /** @param libraries as {@code group:artifact:version} */
@@ -33,7 +33,7 @@ final class ClassPath {
      *
      * @param versions the bill of materials that names them
      */
-    static String with(String versions, String... libraries) throws RepositoryException {
+    public static String with(String versions, String... libraries) throws RepositoryException {
         return find(Optional.of(versions.replaceFirst(":([^:]+)$", ":pom:$1")), libraries);
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param files texts by their names
  * @param prose all lines that are no block
  */
-record Page(String name, List<String> commands, Map<String, String> files, List<String> prose) {
+public record Page(String name, List<String> commands, Map<String, String> files, List<String> prose) {
     private static final String FENCE = "```";
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final int CODE_INDENT = 4;
@@ -46,7 +46,7 @@ record Page(String name, List<String> commands, Map<String, String> files, List<
     }
 
     /** Reads the page at this path in the project. */
-    static Page named(String name) throws IOException {
+    public static Page named(String name) throws IOException {
         return read(name, Files.readString(root().resolve(name)));
     }
 

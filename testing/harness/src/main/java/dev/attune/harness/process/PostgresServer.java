@@ -1,10 +1,5 @@
-package dev.attune.spring.adapter.real;
+package dev.attune.harness.process;
 
-import static org.awaitility.Awaitility.await;
-
-import dev.attune.harness.process.FileTrees;
-import dev.attune.harness.process.ProcessLauncher;
-import dev.attune.harness.process.RunningProcess;
 import dev.attune.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,14 +16,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A PostgreSQL server on a free loopback port, from Debian's package. */
-final class PostgresServer implements AutoCloseable {
-    private static final String PASSWORD = "admin-password";
+public final class PostgresServer implements AutoCloseable {
+    /** The password of the user {@code admin}. */
+    public static final String PASSWORD = "admin-password";
 
     private final Path directory = Files.createTempDirectory("attune-postgres");
     private final int port = Ports.free();
     private final RunningProcess process;
 
-    PostgresServer() throws IOException, InterruptedException {
+    public PostgresServer() throws IOException, InterruptedException {
         if (isRoot())
             Files.setOwner(
                     directory,
@@ -49,8 +45,7 @@ final class PostgresServer implements AutoCloseable {
                 .runOrFail();
         process = launch("postgres", "-D", data, "-h", "127.0.0.1", "-p", Integer.toString(port), "-k", "", "-F")
                 .start();
-        await().ignoreExceptions().atMost(Duration.ofMinutes(1)).until(() -> query("select 1")
-                .equals("1"));
+        process.awaitLine("ready to accept connections", Duration.ofMinutes(1));
     }
 
     private static boolean isRoot() {
@@ -71,12 +66,13 @@ final class PostgresServer implements AutoCloseable {
         return ProcessLauncher.of(command).arguments(arguments).in(directory);
     }
 
-    String url() {
+    /** Returns the JDBC address. */
+    public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
     }
 
     /** Runs SQL as the administrator. Returns the first value of the result, or an empty string without a result. */
-    String query(String sql) throws SQLException {
+    public String query(String sql) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url(), "admin", PASSWORD);
                 Statement statement = connection.createStatement()) {
             if (!statement.execute(sql)) return "";

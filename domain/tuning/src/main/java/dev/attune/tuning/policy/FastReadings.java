@@ -84,7 +84,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
         long observed = Math.min(observedMillis(), POINTS_AFTER_MAX * pointMillis());
         if (observed < query.steps().millis()) return verdict(guard, Verdict.INCONCLUSIVE, Double.NaN, 0, "too early");
         Count after = count(spec, query.at(ask(startMillis() + observed)), observed);
-        Count before = count(spec, query.at(ask(startMillis())), POINTS_BEFORE * pointMillis());
+        Count before = countBefore(spec);
         // An absolute limit needs no history.
         if (after.exposure() > 0 && guard.breaks(after.events() / after.exposure()))
             return verdict(guard, Verdict.FAST_FAIL, Double.NaN, 1, "past the absolute limit");
@@ -106,6 +106,16 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
                         test.rateRatio() - 1,
                         events,
                         "as often as before (there is no control group)");
+    }
+
+    /** A share of events can be compared with a history of any length. A rate needs the whole window. */
+    private Count countBefore(GuardSpec.Events spec) {
+        SignalQuery then = query.at(ask(startMillis()));
+        long window = POINTS_BEFORE * pointMillis();
+        Selector total = spec.exposure();
+        return total == null
+                ? count(spec, then, window)
+                : new Count(then.countObserved(spec.events(), window), then.countObserved(total, window));
     }
 
     private static Count count(GuardSpec.Events spec, SignalQuery at, long windowMillis) {

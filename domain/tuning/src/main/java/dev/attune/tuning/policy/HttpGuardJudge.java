@@ -2,16 +2,18 @@ package dev.attune.tuning.policy;
 
 import dev.attune.tuning.signal.Disturbances;
 import dev.attune.tuning.signal.SignalQuery;
+import dev.attune.tuning.signal.StepTotals;
 import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.statistic.InstanceShift;
-import dev.attune.tuning.statistic.Moments;
 import dev.attune.tuning.statistic.Points;
 import dev.attune.tuning.verdict.Guard;
 import dev.attune.tuning.verdict.GuardVerdict;
 import dev.attune.tuning.verdict.Verdict;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
@@ -32,6 +34,9 @@ record HttpGuardJudge(
     /** The level of one test at the margin. A harmless release is a whole margin away from it. */
     private static final double ALPHA = 0.005;
 
+    /** Shorter mean durations count as equal. */
+    private static final double SECONDS_MIN = 0.001;
+
     /** From this many points on, an estimate within the margin passes even if it is uncertain. */
     private static final int POINTS_ENOUGH = 18;
 
@@ -39,12 +44,10 @@ record HttpGuardJudge(
     private static final long STALL_MILLIS = 20_000;
 
     private static final double STALL_SHARE = 0.1;
-    private static final long DROP_MILLIS = 60_000;
+    private static final int DROP_STALL_TIMES = 3;
     private static final double DROP_DEVIATIONS = 4;
     /** With fewer expected requests, silence can be random. */
     private static final double EXPECTED_MIN = 20;
-
-    private static final String NO_DATA = "there are too few requests to compare";
 
     GuardVerdict judge(GuardSpec.Http spec, HttpMetrics metrics) {
         return spec.aspect() == GuardSpec.Http.Aspect.LATENCY
@@ -55,7 +58,7 @@ record HttpGuardJudge(
     private GuardVerdict judgeLatency(Guard guard, HttpMetrics metrics) {
         InstanceShift found = InstanceShift.estimate(readLatencies(canaries, metrics), readLatencies(baseline, metrics))
                 .orElse(null);
-        if (found == null) return verdict(guard, Verdict.INCONCLUSIVE, Double.NaN, NO_DATA);
+        if (found == null) return reportMissingData(guard);
         double allowed = StrictMath.log1p(guard.margin());
         double relative = StrictMath.expm1(found.shift());
         String measured = describe("the mean duration", relative, guard, found.hasHistory());
@@ -66,24 +69,34 @@ record HttpGuardJudge(
     }
 
     private List<InstanceShift.Observed> readLatencies(List<String> instances, HttpMetrics metrics) {
-        ToDoubleFunction<SignalQuery> logarithm = step -> StrictMath.log(Math.max(1e-6, metrics.readMeanSeconds(step)));
-        return instances.stream()
-                .map(id ->
-                        new InstanceShift.Observed(read(id, endsBefore(), logarithm), read(id, endsAfter(), logarithm)))
-                .toList();
+        StepTotals seconds = query.totals(metrics.seconds());
+        StepTotals requests = query.totals(metrics.succeeded());
+        List<InstanceShift.Observed> observed = new ArrayList<>();
+        for (String id : instances) {
+            LongToDoubleFunction logarithm = end -> requests.count(id, end) > 0
+                    ? StrictMath.log(Math.max(SECONDS_MIN, seconds.sum(id, end) / requests.count(id, end)))
+                    : Double.NaN;
+            observed.add(new InstanceShift.Observed(read(endsBefore(), logarithm), read(endsAfter(), logarithm)));
+        }
+        return observed;
     }
 
     private GuardVerdict judgeThroughput(Guard guard, HttpMetrics metrics) {
         long observed = query.steps().times(endsAfter().length);
-        Completed all = countCompleted(metrics, observed);
-        if (!(all.expected >= EXPECTED_MIN)) return verdict(guard, Verdict.INCONCLUSIVE, Double.NaN, NO_DATA);
-        Completed recent =
-                countCompleted(metrics, Math.min(observed, query.steps().roundUp(STALL_MILLIS)));
+        StepTotals requests = query.totals(metrics.all());
+        Completed all = countCompleted(requests, observed);
+        if (!(all.expected >= EXPECTED_MIN)) return reportMissingData(guard);
+        // OpenTelemetry reports once a minute by default.
+        long stall = query.steps()
+                .roundDown(Math.max(
+                        STALL_MILLIS,
+                        2 * requests.intervalMillis(canaries) + query.steps().millis() / 2));
+        Completed recent = countCompleted(requests, Math.min(observed, stall));
         for (Completed each : List.of(recent, all))
             if (each.expected >= EXPECTED_MIN && each.actual <= STALL_SHARE * each.expected)
                 return verdict(
                         guard,
-                        observed >= STALL_MILLIS ? Verdict.FAST_FAIL : Verdict.INCONCLUSIVE,
+                        observed >= stall ? Verdict.FAST_FAIL : Verdict.INCONCLUSIVE,
                         each.actual / each.expected - 1,
                         "the canaries stopped responding: they completed " + Math.round(each.actual)
                                 + " requests instead of about " + Math.round(each.expected));
@@ -95,7 +108,7 @@ record HttpGuardJudge(
         // fallen.
         boolean proven = all.hasHistory
                 && !baseline.isEmpty()
-                && observed >= DROP_MILLIS
+                && observed >= DROP_STALL_TIMES * stall
                 && all.actual < least - DROP_DEVIATIONS * StrictMath.sqrt(least);
         return proven
                 ? verdict(guard, Verdict.REGRESSION, relative, measured)
@@ -105,28 +118,33 @@ record HttpGuardJudge(
     /** The requests of all canaries in a window. {@code expected} is NaN if there is nothing to compare with. */
     private record Completed(double actual, double expected, boolean hasHistory) {}
 
-    private Completed countCompleted(HttpMetrics metrics, long windowMillis) {
+    private Completed countCompleted(StepTotals requests, long windowMillis) {
         if (windowMillis == 0) return new Completed(0, Double.NaN, false);
-        ToDoubleFunction<String> now = id -> query.onInstance(id).countObserved(metrics.all(), windowMillis);
-        ToDoubleFunction<String> usual = id -> readUsualRate(id, metrics) * windowMillis / 1_000;
+        long[] window = newest(endsAfter(), query.steps().count(windowMillis));
+        ToDoubleFunction<String> now = id ->
+                Arrays.stream(read(window, end -> requests.count(id, end))).sum();
+        ToDoubleFunction<String> usual = id -> readUsualPerStep(requests, id) * window.length;
         // An instance that has never sent the metric, such as a worker, serves no requests.
-        List<String> serving = canaries.stream()
-                .filter(id -> query.onInstance(id).countsEvents(metrics.all()))
-                .toList();
+        List<String> serving = canaries.stream().filter(requests::isSentBy).toList();
         double own = average(serving, usual);
         double others = average(baseline, now);
-        // A canary need not keep up with a rising load.
-        double load = baseline.isEmpty() ? 1 : Math.min(1, others / average(baseline, usual));
-        boolean history = !Double.isNaN(own * load);
+        // A baseline that was nearly idle before would otherwise make any expectation possible.
+        double scaled =
+                baseline.isEmpty() ? own : Math.min(own * others / average(baseline, usual), Math.max(own, others));
+        boolean history = !Double.isNaN(scaled);
         return new Completed(
-                serving.stream().mapToDouble(now).sum(), (history ? own * load : others) * serving.size(), history);
+                serving.stream().mapToDouble(now).sum(), (history ? scaled : others) * serving.size(), history);
     }
 
-    private double readUsualRate(String instance, HttpMetrics metrics) {
-        double[] rates = Points.known(read(instance, endsBefore(), step -> step.rate(
-                        metrics.all(), query.steps().millis())
-                .value()));
-        return rates.length == 0 ? Double.NaN : Moments.mean(rates);
+    /** A step without a report counts as 0, because the next report includes its requests. */
+    private double readUsualPerStep(StepTotals requests, String instance) {
+        return LongStream.of(endsBefore())
+                .mapToDouble(end -> requests.count(instance, end))
+                .dropWhile(Double::isNaN)
+                .skip(1)
+                .map(count -> Double.isNaN(count) ? 0 : count)
+                .average()
+                .orElse(Double.NaN);
     }
 
     private static double average(List<String> instances, ToDoubleFunction<String> value) {
@@ -137,17 +155,20 @@ record HttpGuardJudge(
                 .orElse(Double.NaN);
     }
 
-    private double[] read(String instance, long[] ends, ToDoubleFunction<SignalQuery> value) {
-        SignalQuery alone = query.onInstance(instance);
-        return LongStream.of(ends)
-                .mapToDouble(end -> value.applyAsDouble(alone.at(query.steps().evaluationMillis(end))))
-                .toArray();
+    /** Returns the known values of some steps. */
+    private static double[] read(long[] ends, LongToDoubleFunction value) {
+        return Points.known(LongStream.of(ends).mapToDouble(value).toArray());
+    }
+
+    private static long[] newest(long[] ends, int count) {
+        return Arrays.copyOfRange(ends, Math.max(0, ends.length - count), ends.length);
     }
 
     private long[] endsBefore() {
-        long[] ends = StageReadings.endsBefore(
-                change.beforeMillis(query.steps()), query.steps().millis(), disturbances);
-        return Arrays.copyOfRange(ends, Math.max(0, ends.length - STEPS_BEFORE), ends.length);
+        return newest(
+                StageReadings.endsBefore(
+                        change.beforeMillis(query.steps()), query.steps().millis(), disturbances),
+                STEPS_BEFORE);
     }
 
     /** Leaves out the first step, whose report includes requests from before the change. */
@@ -175,5 +196,15 @@ record HttpGuardJudge(
     private GuardVerdict verdict(Guard guard, Verdict verdict, double relative, String reason) {
         return new GuardVerdict(
                 guard.name(), verdict, relative, Double.NaN, Double.NaN, Double.NaN, endsAfter().length, reason);
+    }
+
+    private GuardVerdict reportMissingData(Guard guard) {
+        return verdict(
+                guard,
+                Verdict.INCONCLUSIVE,
+                Double.NaN,
+                baseline.isEmpty()
+                        ? "there is no baseline, and too few requests are known from before or after the change"
+                        : "there are too few requests to compare");
     }
 }

@@ -2,7 +2,6 @@ package dev.attune.tuning.policy;
 
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SentMetrics;
-import dev.attune.tuning.signal.SignalQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,12 +55,5 @@ public record HttpMetrics(Selector all, Selector failed, Selector succeeded, Sel
         return find(sent)
                 .<GuardSpec>map(metrics -> new GuardSpec.Events(guard.guard(), metrics.failed, metrics.all, false))
                 .orElse(guard);
-    }
-
-    /** Returns the mean duration of the successful requests in the query's last step; NaN if there were none. */
-    double readMeanSeconds(SignalQuery query) {
-        long step = query.steps().millis();
-        double count = query.countObserved(succeeded, step);
-        return count > 0 ? query.sum(seconds, step).value() / count : Double.NaN;
     }
 }

@@ -65,7 +65,9 @@ public final class SignalQuery {
 
     /** Returns whether the selector matches a counter or a histogram. */
     public boolean countsEvents(Selector selector) {
-        return store.select(selector, fleet).stream().anyMatch(each -> !(each instanceof GaugeSeries));
+        return store.stream(selector, fleet, each -> !(each instanceof GaugeSeries))
+                .findAny()
+                .isPresent();
     }
 
     /** The same question at another moment. */
@@ -76,6 +78,11 @@ public final class SignalQuery {
     /** Returns the resolution of the store. */
     public Steps steps() {
         return steps;
+    }
+
+    /** Selects series once, for reading many steps of many instances. */
+    public StepTotals totals(Selector selector) {
+        return new StepTotals(store.select(selector, fleet), steps);
     }
 
     /** Returns the metrics that the application sends. */
@@ -107,8 +114,7 @@ public final class SignalQuery {
     /** Returns all events that arrived in the window, however little of it they cover. An error counter often starts late. */
     public double countObserved(Selector selector, long windowMillis) {
         double total = 0;
-        for (Series series : store.select(selector, fleet)) {
-            if (!connected(series)) continue;
+        for (Series series : store.selectConnected(selector, fleet)) {
             for (long step = last - steps.count(windowMillis) + 1; step <= last; step++)
                 total += zeroIfNone(series.value(step));
         }
@@ -377,9 +383,8 @@ public final class SignalQuery {
         Window(Selector selector, long windowMillis, boolean absentIsZero) {
             first = last - steps.count(windowMillis) + 1;
             SortedMap<String, Double> covered = new TreeMap<>();
-            List<Series> selected = store.select(selector, fleet);
-            for (Series series : selected)
-                if (connected(series)) covered.merge(series.id.instance(), series.coverage(first, last), Math::max);
+            List<Series> selected = store.selectConnected(selector, fleet);
+            for (Series series : selected) covered.merge(series.id.instance(), series.coverage(first, last), Math::max);
             List<String> candidates = expected(selector);
             for (String instance : candidates)
                 if (absentIsZero

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -225,12 +227,22 @@ public final class SignalStore {
 
     /** The kept series that a selector means, in their order. */
     List<Series> select(Selector selector, ConnectedInstances fleet) {
-        List<Series> selected = new ArrayList<>();
+        return stream(selector, fleet, each -> true).toList();
+    }
+
+    /** Returns the series of a selector on the given instances, or on all if none are given. */
+    List<Series> selectConnected(Selector selector, ConnectedInstances fleet) {
+        return stream(selector, fleet, each -> fleet.size() == 0 || fleet.contains(each.id.instance()))
+                .toList();
+    }
+
+    /** Tests {@code candidate} first, because matching labels is expensive. */
+    Stream<Series> stream(Selector selector, ConnectedInstances fleet, Predicate<Series> candidate) {
         NavigableMap<SeriesId, Series> byId = kept.get(selector.metric());
-        if (byId == null) return selected;
-        for (Series series : byId.values())
-            if (selector.accepts(series.id, fleet.cohort(series.id.instance()))) selected.add(series);
-        return selected;
+        if (byId == null) return Stream.empty();
+        return byId.values().stream()
+                .filter(candidate)
+                .filter(each -> selector.accepts(each.id, fleet.cohort(each.id.instance())));
     }
 
     /** Whether any series of a metric is kept, whatever its labels. */

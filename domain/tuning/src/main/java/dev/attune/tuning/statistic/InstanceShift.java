@@ -1,5 +1,6 @@
 package dev.attune.tuning.statistic;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -21,15 +22,13 @@ public record InstanceShift(double shift, double error, int freedom, int points,
     /** The standard error of a median of a few normal values, per mean absolute difference and for one value. */
     private static final double ERROR_PER_DIFFERENCE = 1.05;
 
+    /** A difference counts as at most this multiple of the median one. */
+    private static final double OUTLIER_FACTOR = 4;
+
     private static final double ERROR_MIN = 0.01;
 
     /** The known points of one instance, larger being worse. */
-    public record Observed(double[] before, double[] after) {
-        public Observed {
-            before = Points.known(before);
-            after = Points.known(after);
-        }
-    }
+    public record Observed(double[] before, double[] after) {}
 
     /** Returns nothing if too few canaries have data, or if there is neither a baseline nor a history. */
     public static Optional<InstanceShift> estimate(List<Observed> canaries, List<Observed> baseline) {
@@ -51,8 +50,12 @@ public record InstanceShift(double shift, double error, int freedom, int points,
                 .flatMapToDouble(points ->
                         IntStream.range(1, points.length).mapToDouble(i -> Math.abs(points[i] - points[i - 1])))
                 .toArray();
+        double cap = OUTLIER_FACTOR * Moments.median(differences);
         double error = ERROR_PER_DIFFERENCE
-                * Moments.mean(differences)
+                * Arrays.stream(differences)
+                        .map(each -> Math.min(cap, each))
+                        .average()
+                        .orElseThrow()
                 * StrictMath.sqrt(varianceFactor(canaries, history) + varianceFactor(baseline, history));
         return new InstanceShift(
                 Moments.mean(levels(canaries, history)) - reference,

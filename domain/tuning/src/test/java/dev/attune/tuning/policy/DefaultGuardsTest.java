@@ -2,15 +2,19 @@ package dev.attune.tuning.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.signal.ConnectedInstances;
 import dev.attune.tuning.signal.Disturbances;
+import dev.attune.tuning.signal.Quality;
 import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.SeriesId;
 import dev.attune.tuning.signal.SignalLimits;
+import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.statistic.Moments;
+import dev.attune.tuning.verdict.GuardVerdict;
 import dev.attune.tuning.verdict.StageEvidence;
 import dev.attune.tuning.verdict.StageJudge;
 import dev.attune.tuning.verdict.StageVerdict;
@@ -21,6 +25,8 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -73,6 +79,7 @@ class DefaultGuardsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void harmlessReleases_pass(Situation situation) {
         for (int seed = 0; seed < 50; seed++) {
             StageVerdict verdict = new Fleet(situation, seed).release(Effect.NONE).verdict;
@@ -82,12 +89,41 @@ class DefaultGuardsTest {
         }
     }
 
+    @Test
+    void aPolicysChangeToAllInstances_isComparedWithAShortHistory() {
+        for (Effect effect : Effect.values()) {
+            Fleet fleet = new Fleet(Situation.WITHOUT_BASELINE, 1);
+            for (int step = -12; step < 12; step++) fleet.report(START + step * STEP, step < 0 ? Effect.NONE : effect);
+            SignalQuery query = new SignalQuery(
+                    fleet.store, new ConnectedInstances(fleet.sides), Quality.DEFAULT, START + 12 * STEP);
+            List<GuardVerdict> verdicts = new FastReadings(query, Facts.NONE, START).judge(GUARDS);
+
+            if (effect == Effect.NONE) assertThat(verdicts).hasSize(3).allMatch(each -> each.verdict() == Verdict.OK);
+            else
+                assertThat(verdicts).as("%s", effect).anyMatch(each -> each.verdict()
+                        .rollsBack());
+        }
+    }
+
+    @Test
+    void instancesThatReportOnceAMinute_areNotTakenForHanging() {
+        for (int seed = 0; seed < 5; seed++) {
+            Fleet fleet = new Fleet(Situation.OPEN_TELEMETRY, seed);
+            fleet.stepsPerReport = 6;
+
+            assertThat(fleet.release(Effect.NONE).verdict.verdict())
+                    .as("seed %d", seed)
+                    .isEqualTo(Verdict.OK);
+        }
+    }
+
     private static final class Fleet {
         private final SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
         private final TreeMap<String, ComparisonSide> sides = new TreeMap<>();
         private final Map<String, Double> speeds = new TreeMap<>();
         private final Situation situation;
         private final Random random;
+        private int stepsPerReport = 1;
 
         Fleet(Situation situation, long seed) {
             this.situation = situation;
@@ -123,6 +159,7 @@ class DefaultGuardsTest {
 
         private void report(long at, Effect onCanaries) {
             speeds.forEach((id, speed) -> {
+                if ((at / STEP + 2L * id.charAt(0)) % stepsPerReport != 0) return;
                 Effect effect = sides.get(id) == ComparisonSide.CANARY ? onCanaries : Effect.NONE;
                 long requests = effect == Effect.HANGING
                         ? 0
@@ -134,6 +171,8 @@ class DefaultGuardsTest {
                         * speed
                         * (effect == Effect.SLOWER ? 1.5 : 1)
                         * StrictMath.exp(0.05 * random.nextGaussian());
+                // The first requests of a process are slow.
+                if (at == START - 15 * STEP) seconds *= 10;
                 offer(id, at, "/orders", "200", requests - failed, seconds);
                 offer(id, at, "/actuator/health", "200", 20, 0.001);
                 if (failed > 0) offer(id, at, "/orders", "500", failed, seconds);

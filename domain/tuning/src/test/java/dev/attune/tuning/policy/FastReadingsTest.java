@@ -34,8 +34,9 @@ class FastReadingsTest {
     }
 
     @Test
-    void countsWithinTheLimit_areUndecidedWithoutAnHourAndFineWithOne() {
-        assertThat(verdict(60_000, 2)).isEqualTo(Verdict.INCONCLUSIVE);
+    void countsWithinTheLimit_areUndecidedWithoutHistory_andComparedWithAShortOne() {
+        assertThat(verdict(0, 2)).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(verdict(60_000, 20)).isEqualTo(Verdict.REGRESSION);
         assertThat(verdict(3_700_000, 2)).isEqualTo(Verdict.OK);
     }
 

@@ -16,17 +16,18 @@ import java.util.Map;
  * @param policy the name of the policy
  */
 public record TunedKey(String key, String declared, String tuned, String policy) {
-    /** Returns those of the tuned keys for which a content still has the declared value. */
+    /** Returns those of the tuned keys for which a content still has the declared value, or no value. */
     public static List<TunedKey> unchangedIn(Coordinate file, Bytes content, List<TunedKey> keys) {
         if (keys.isEmpty()) return keys;
         Map<String, String> values =
-                Documents.findKeys(file.file(), Format.of(file.file()), content).orElse(Map.of());
+                Documents.findKeys(file.file(), Format.of(file.file()), content).orElse(null);
+        if (values == null) return List.of();
         return keys.stream()
-                .filter(each -> each.declared.equals(values.get(each.key)))
+                .filter(each -> each.declared.equals(values.getOrDefault(each.key, each.declared)))
                 .toList();
     }
 
-    /** Returns the content with the tuned value in place of each unchanged declared value. */
+    /** Returns the content with the tuned value for each key that it leaves unchanged. */
     public static Bytes merge(Coordinate file, Bytes content, List<TunedKey> keys) {
         Bytes merged = content;
         for (TunedKey each : unchangedIn(file, content, keys))

@@ -9,15 +9,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Releases under guards, one after another for each fleet, and what becomes of them. Safe for all threads. */
 public final class GuardedTrials {
-    /** By latency, failures and new errors of the requests that the fleets are asked. */
-    public static final String GUARDS =
-            """
-            guards:
-              - {name: p95, expr: 'quantile(0.95, http_server_requests_seconds{uri="/delivery"}, 10s)', margin: 10%, critical: true}
-              - {name: errors, counts: ['http_server_requests_seconds{uri="/delivery", outcome="SERVER_ERROR"}', 'http_server_requests_seconds{uri="/delivery"}'], margin: 50%, critical: true}
-              - {name: new-errors, newErrorTemplate: true}
-            """;
-
     private static final long LOOK_MILLIS = 500;
     private static final long RETRY_MILLIS = 2_000;
     private static final long START_MILLIS_MAX = 1_800_000;
@@ -54,7 +45,7 @@ public final class GuardedTrials {
         long back = awaitEverywhere(fleet, stays);
         DeliveryLoadProcess.Counts during = load.counts(fleet.application()).since(before);
         if (!fault.isHarmless() && phase.equals("COMMITTED"))
-            centre.put(fleet.application(), Fault.NONE.text(texts.incrementAndGet()));
+            centre.put(fleet.application(), Fault.FLAWLESS.text(texts.incrementAndGet()));
         JsonNode judged = seen.path("judged");
         JsonNode last = judged.path(judged.size() - 1);
         boolean decided = !last.path("judgement").asText("UNDECIDED").equals("UNDECIDED");

@@ -9,7 +9,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a person asks of the centre over REST in a campaign of guarded rollouts. Safe for all threads. */
+/** Starts and follows guarded rollouts over REST. Safe for all threads. */
 public final class RolloutCalls {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ROOT = "/api/v1/envs/" + OrdersFleet.ENVIRONMENT;

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs guarded rollouts over JVMs of the sample service under real requests. The faults here are unmistakable; {@link
- * GuardedCampaign} counts the verdicts on subtle ones.
+ * Runs guarded rollouts over JVMs of the sample service under real requests. The faults here are unmistakable; {@code
+ * TuningBenchmark} measures the verdicts on smaller ones.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class GuardedServiceIT {

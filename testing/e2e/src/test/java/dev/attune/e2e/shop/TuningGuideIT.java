@@ -45,8 +45,11 @@ final class TuningGuideIT {
                 .ok("", "tune", "suggest", ShopDeployment.APPLICATION)
                 .contains("preset: connection-pool"));
         runUpTo(shop, "tune describe");
-        shop.await("the pools have grown", () -> shop.poolSize() > 4);
-        assertThat(runUpTo(shop, "effective")).contains("tuned by policy pool; declared: 2");
+        shop.await("the pools have grown", () -> shop.poolSize() > 2);
+        runUpTo(shop, "effective");
+        shop.await("the size is still tuned", () -> shop.cli()
+                .ok("", "effective", ShopDeployment.APPLICATION)
+                .contains("tuned by policy pool; declared: 2"));
 
         shop.load().begin(new ShopLoad.Demand("slow queries", 8, 2.5));
         runUpTo(shop, "tune explain");
@@ -77,13 +80,12 @@ final class TuningGuideIT {
                         && shop.load().allShow("debug=true"));
     }
 
-    /** Runs the next commands, including the first one that contains a text, and returns the output of that one. */
-    private String runUpTo(ShopDeployment shop, String text) throws Exception {
-        while (true) {
-            String command = commands.remove();
-            String output =
-                    shop.cli().ok("", command.substring("attune ".length()).split(" "));
-            if (command.contains(text)) return output;
-        }
+    /** Runs the next commands, including the first one that contains a text. */
+    private void runUpTo(ShopDeployment shop, String text) throws Exception {
+        String command;
+        do {
+            command = commands.remove();
+            shop.cli().ok("", command.substring("attune ".length()).split(" "));
+        } while (!command.contains(text));
     }
 }

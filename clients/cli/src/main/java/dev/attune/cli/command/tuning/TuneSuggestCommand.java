@@ -182,7 +182,9 @@ final class TuneSuggestCommand implements Callable<Integer> {
                     "PUT",
                     FileAddress.path(target, "/keys/" + key) + "&message=" + ApiRequest.encode(MESSAGE),
                     value.getBytes(StandardCharsets.UTF_8)));
-            context.terminal().say("set " + key + " to " + value + " in " + FileAddress.show(target));
+            context.terminal()
+                    .say("set " + key + " to " + value + " in " + FileAddress.show(target)
+                            + "; if a pipeline deploys this file, add the key there too");
         }
         byte[] text = policy.yaml().getBytes(StandardCharsets.UTF_8);
         JsonNode release = files.put(saved, text, MESSAGE, 0L);

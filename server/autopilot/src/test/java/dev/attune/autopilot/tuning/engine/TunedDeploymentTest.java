@@ -114,4 +114,12 @@ class TunedDeploymentTest {
                         .toUtf8())
                 .isEqualTo("{\"keys\":{\"queue.size\":{\"declared\":\"256\",\"tuned\":[\"150\"]}}}");
     }
+
+    @Test
+    void repositoryLacksTheKey_tunedValueStays() {
+        deploy("color: blue\n");
+
+        assertThat(fixture.value()).isEqualTo("150");
+        assertThat(deploy("color: blue\n").created()).isFalse();
+    }
 }

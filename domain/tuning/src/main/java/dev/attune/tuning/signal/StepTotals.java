@@ -1,0 +1,59 @@
+package dev.attune.tuning.signal;
+
+import com.datadoghq.sketch.ddsketch.DDSketch;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/** The counters or histograms of a selector, summed for one instance and one step at a time. A view of the store. Not thread-safe. */
+public final class StepTotals {
+    private final Map<String, List<Series>> byInstance;
+    private final Steps steps;
+
+    StepTotals(List<Series> selected, Steps steps) {
+        this.byInstance = selected.stream().collect(Collectors.groupingBy(each -> each.id.instance()));
+        this.steps = steps;
+    }
+
+    /** Returns whether the instance has any of the series. */
+    public boolean isSentBy(String instance) {
+        return byInstance.containsKey(instance);
+    }
+
+    /** Returns the longest usual time between two reports of these instances; a minute for one that has reported only once. */
+    public long intervalMillis(List<String> instances) {
+        return instances.stream()
+                .filter(this::isSentBy)
+                .map(id -> byInstance.getOrDefault(id, List.of()))
+                .mapToLong(own -> own.stream()
+                        .filter(each -> each.lastAtMillis() > each.firstAtMillis())
+                        .mapToLong(Series::intervalMillis)
+                        .min()
+                        .orElse(60_000))
+                .max()
+                .orElse(steps.millis());
+    }
+
+    /** Returns the events or observations of the step that ends at this time; NaN if nothing was reported. */
+    public double count(String instance, long endMillis) {
+        return total(instance, series -> series.value(steps.at(endMillis) - 1));
+    }
+
+    /** Returns the sum of the observed values, or the increase of counters; NaN if nothing was reported. */
+    public double sum(String instance, long endMillis) {
+        long step = steps.at(endMillis) - 1;
+        return total(instance, series -> {
+            DDSketch sketch = series.sketch(step);
+            return sketch == null ? series.value(step) : sketch.getSum();
+        });
+    }
+
+    private double total(String instance, ToDoubleFunction<Series> value) {
+        return byInstance.getOrDefault(instance, List.of()).stream()
+                .mapToDouble(value)
+                .filter(Double::isFinite)
+                .reduce(Double::sum)
+                .orElse(Double.NaN);
+    }
+}

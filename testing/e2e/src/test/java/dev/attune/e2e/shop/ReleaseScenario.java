@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.harness.node.ServerProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 
 /** Measures guarded releases with one canary, and a flag that is turned off when one instance fails. */
 final class ReleaseScenario {
@@ -32,20 +34,22 @@ final class ReleaseScenario {
     }
 
     /** A harmless release follows each rollback at once, while the metrics still show the harm. */
-    void run() throws Exception {
+    void run(boolean killLeader) throws Exception {
         shop.start(CONTENT.formatted("none", 0));
         shop.load().begin(new ShopLoad.Demand("steady", 5, 0.4));
         shop.runFor(2);
         releaseHarmless();
-        for (boolean killLeader : List.of(false, true))
-            for (String fault : List.of("errors", "slower", "hanging", "crash"))
-                releaseHarmful(fault, DEFAULT, killLeader);
-        releaseHarmful(
-                "errors",
-                "errors=promql:sum(rate(http_server_requests_seconds_count{pod=~\"$canary\",status=\"500\"}"
-                        + shop.range() + ")) or vector(0);limit=0.2",
-                false);
-        table.add("releases: harmless ones not committed, of " + harmless, harmlessStopped);
+
+        for (String fault : List.of("errors", "slower", "hanging", "crash")) releaseHarmful(fault, DEFAULT, killLeader);
+        if (!killLeader)
+            releaseHarmful(
+                    "errors",
+                    "errors=promql:sum(rate(http_server_requests_seconds_count{pod=~\"$canary\",status=\"500\"}"
+                            + shop.range() + ")) or vector(0);limit=0.2",
+                    false);
+        table.add(
+                "releases: harmless ones not committed, of " + harmless + (killLeader ? ", after a failover" : ""),
+                harmlessStopped);
         measureFlag();
     }
 
@@ -117,11 +121,18 @@ final class ReleaseScenario {
         shop.cluster().awaitReady();
     }
 
-    private JsonNode read(String number) throws Exception {
-        return shop.cluster()
-                .leader()
-                .rest(shop.cluster().token())
-                .json("GET", "/api/v1/envs/prod/rollouts/" + number, "");
+    private JsonNode read(String number) {
+        // A read fails while the nodes elect a leader.
+        return Awaitility.await()
+                .pollInSameThread()
+                .atMost(LIMIT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(
+                        () -> shop.cluster()
+                                .leader()
+                                .rest(shop.cluster().token())
+                                .json("GET", "/api/v1/envs/prod/rollouts/" + number, ""),
+                        rollout -> rollout.has("phase"));
     }
 
     private void measureFlag() throws Exception {

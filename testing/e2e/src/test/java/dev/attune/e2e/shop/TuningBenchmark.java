@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 @Needs({"prometheus", "pg_lsclusters --no-header"})
 @Timeout(value = 2, unit = TimeUnit.DAYS)
 final class TuningBenchmark {
-    private static final List<String> SCENARIOS =
-            List.of(System.getProperty("attune.scenarios", "pool,releases").split(","));
+    private static final List<String> SCENARIOS = List.of(
+            System.getProperty("attune.scenarios", "pool,releases,failover").split(","));
     private static final int REPEATS = Integer.getInteger("attune.repeats", 5);
     private static final int PARALLEL = Integer.getInteger("attune.parallel", 5);
     private static final int PHASE_STEPS = Integer.getInteger("attune.phaseSteps", 90);
@@ -36,7 +36,7 @@ final class TuningBenchmark {
 
     @Test
     void measure() throws Exception {
-        assertThat(SCENARIOS).isSubsetOf("pool", "releases");
+        assertThat(SCENARIOS).isSubsetOf("pool", "releases", "failover");
         FileTrees.delete(OUTPUT);
         ExecutorService threads = Executors.newFixedThreadPool(PARALLEL);
         List<Future<Void>> runs = new ArrayList<>();
@@ -58,10 +58,11 @@ final class TuningBenchmark {
         return () -> {
             String name = scenario + "-" + repeat;
             Thread.currentThread().setName(name);
-            boolean pool = scenario.equals("pool");
-            try (ShopDeployment shop = new ShopDeployment(OUTPUT.resolve(name), pool ? 1 : 3, STEP_MILLIS, repeat)) {
-                if (pool) new PoolScenario(shop, table, PHASE_STEPS).run();
-                else new ReleaseScenario(shop, table).run();
+            boolean failover = scenario.equals("failover");
+            try (ShopDeployment shop =
+                    new ShopDeployment(OUTPUT.resolve(name), failover ? 3 : 1, STEP_MILLIS, repeat)) {
+                if (scenario.equals("pool")) new PoolScenario(shop, table, PHASE_STEPS).run();
+                else new ReleaseScenario(shop, table).run(failover);
             } catch (Exception | AssertionError e) {
                 table.note("failed: " + e);
                 throw e;

@@ -4,6 +4,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an instance gets of each file, as of a revision of the store.
@@ -28,11 +29,16 @@ public record EffectiveFiles(long revision, List<EffectiveFile> files) {
     /**
      * One key.
      *
-     * @param source the file that gives it
+     * @param source the file that gives it; null if the caller may not read that file
      * @param layer the file and release that give it
      * @param unresolved placeholders that no file gives
      * @param masked whether the value has the mask in place of a secret
      */
     public record Value(
-            String key, String value, Coordinate source, String layer, Set<String> unresolved, boolean masked) {}
+            String key,
+            String value,
+            @Nullable Coordinate source,
+            String layer,
+            Set<String> unresolved,
+            boolean masked) {}
 }

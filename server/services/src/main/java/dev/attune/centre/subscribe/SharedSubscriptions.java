@@ -185,7 +185,9 @@ public final class SharedSubscriptions implements SubscriptionService {
                 keys.add(new EffectiveFiles.Value(
                         key,
                         secrets.reveal(file, resolved.text(), rights),
-                        value.layer().file(),
+                        rights.allows(Verb.READ, value.layer().file())
+                                ? value.layer().file()
+                                : null,
                         layerNames.computeIfAbsent(
                                 value.layer().file(),
                                 source -> source + "@" + value.layer().release()),

@@ -28,7 +28,8 @@ public final class AttuneCli {
             + "  address  --endpoints, ATTUNE_ENDPOINTS, endpoints= in ~/.config/attune/config,%n"
             + "           http://127.0.0.1:7420%n"
             + "  token    --token-file, ATTUNE_TOKEN, ATTUNE_TOKEN_FILE, token= or token-file=%n"
-            + "           in ~/.config/attune/config, ./attune-data/admin-token%n";
+            + "           in ~/.config/attune/config, ./attune-data/admin-token%n"
+            + "A context replaces the file, and with --context also the variables.%n";
 
     static {
         // Otherwise picocli searches every jar of the class path for Groovy.

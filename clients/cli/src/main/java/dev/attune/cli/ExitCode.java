@@ -1,5 +1,6 @@
 package dev.attune.cli;
 
+import dev.attune.cli.command.transfer.ApplyCommand;
 import dev.attune.model.ErrorCode;
 
 /** How the command ends, for scripts. The numbers are part of its interface and never change their meaning. */
@@ -14,6 +15,7 @@ public enum ExitCode {
     UNKNOWN_OUTCOME(7, "the change may or may not have happened; check before you repeat it"),
     ABORTED(8, "the rollout was aborted; no instance used its releases"),
     ROLLED_BACK(9, "the rollout was rolled back; the earlier releases are in use"),
+    DRIFT(ApplyCommand.DRIFT, "the environment differs from its source, or a change is waiting"),
     INTERRUPTED(130, "stopped by Ctrl-C");
 
     private final int number;

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -30,14 +31,52 @@ public final class ConnectionSettings {
 
     private final Map<String, String> environment;
     private final Path workingDirectory;
+    private final String context;
 
     /**
      * @param environment the process environment
      * @param workingDirectory where {@code attune-data} may lie
      */
     public ConnectionSettings(Map<String, String> environment, Path workingDirectory) {
+        this(environment, workingDirectory, "");
+    }
+
+    private ConnectionSettings(Map<String, String> environment, Path workingDirectory, String context) {
         this.environment = environment;
         this.workingDirectory = workingDirectory;
+        this.context = context;
+    }
+
+    public ContextStore contexts() {
+        return new ContextStore(userFilePath());
+    }
+
+    /**
+     * Returns the settings of the context that applies. A context replaces the configuration file. One that is named for this run also replaces
+     * the variables, so that no token goes to another cluster's address.
+     */
+    public ConnectionSettings selectContext(@Nullable String contextFlag, @Nullable String endpointsFlag) {
+        if (contextFlag != null && endpointsFlag != null)
+            throw new IllegalArgumentException("--context and --endpoints cannot be used together");
+        if (endpointsFlag != null) return this;
+        if (contextFlag != null && contextFlag.isBlank())
+            throw new IllegalArgumentException("--context: empty (expected: a name from attune context list)");
+        String name = contextFlag != null
+                ? contextFlag
+                : environment.getOrDefault("ATTUNE_CONTEXT", "").strip();
+        if (name.isEmpty())
+            return environment.getOrDefault("ATTUNE_ENDPOINTS", "").isBlank()
+                    ? new ConnectionSettings(
+                            environment, workingDirectory, contexts().current())
+                    : this;
+        Map<String, String> remaining = new HashMap<>(environment);
+        remaining.keySet().removeIf(variable -> variable.startsWith("ATTUNE_"));
+        return new ConnectionSettings(remaining, workingDirectory, name);
+    }
+
+    /** Returns the name of the selected context; empty for none. */
+    public String context() {
+        return context;
     }
 
     /**
@@ -49,7 +88,7 @@ public final class ConnectionSettings {
             @Nullable Path tokenFileFlag,
             @Nullable Path authorityFlag,
             Duration timeout) {
-        Properties file = userFile();
+        Properties file = context.isEmpty() ? userFile() : contexts().read(context);
         String endpoints = firstOf(
                 endpointsFlag, environment.get("ATTUNE_ENDPOINTS"), file.getProperty("endpoints"), DEFAULT_ENDPOINT);
         List<URI> nodes = parseEndpoints(endpoints);
@@ -86,11 +125,12 @@ public final class ConnectionSettings {
         if (Files.isReadable(loginFile(nodes))) return readToken(loginFile(nodes));
         String saved = file.getProperty("token");
         if (saved != null && !saved.isBlank())
-            return Token.of(saved, userFilePath().toString());
+            return Token.of(
+                    saved, (context.isEmpty() ? userFilePath() : contexts().file(context)).toString());
         String savedPath = file.getProperty("token-file");
         if (savedPath != null && !savedPath.isBlank()) return readToken(Path.of(savedPath));
         Path local = workingDirectory.resolve("attune-data").resolve("admin-token");
-        return Files.isReadable(local) ? readToken(local) : null;
+        return context.isEmpty() && Files.isReadable(local) ? readToken(local) : null;
     }
 
     /** Where the token of a login at these nodes lies. It is sent to no others. */
@@ -127,7 +167,7 @@ public final class ConnectionSettings {
         }
     }
 
-    private static List<URI> parseEndpoints(String text) {
+    static List<URI> parseEndpoints(String text) {
         var endpoints = new ArrayList<URI>();
         for (String part : text.split(",", -1)) {
             if (part.isBlank()) continue;

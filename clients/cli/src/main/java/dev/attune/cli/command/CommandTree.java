@@ -1,12 +1,14 @@
 package dev.attune.cli.command;
 
 import dev.attune.cli.command.access.AuditCommands;
+import dev.attune.cli.command.access.ContextCommands;
 import dev.attune.cli.command.access.GroupCommands;
 import dev.attune.cli.command.access.LoginCommands;
 import dev.attune.cli.command.access.SecretCommands;
 import dev.attune.cli.command.access.TokenCommands;
 import dev.attune.cli.command.cluster.ClusterCommands;
 import dev.attune.cli.command.cluster.ConsoleCommand;
+import dev.attune.cli.command.completion.CompletionCommand;
 import dev.attune.cli.command.files.DeleteCommand;
 import dev.attune.cli.command.files.DiffCommand;
 import dev.attune.cli.command.files.GetCommand;
@@ -34,6 +36,8 @@ import dev.attune.cli.command.rollout.ReleaseCommand;
 import dev.attune.cli.command.rollout.RolloutCommands;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.GlobalOptions;
+import dev.attune.cli.command.transfer.ApplyCommand;
+import dev.attune.cli.command.transfer.CatalogCommands;
 import dev.attune.cli.command.transfer.CommitCommand;
 import dev.attune.cli.command.transfer.ExportCommand;
 import dev.attune.cli.command.transfer.FollowCommand;
@@ -47,7 +51,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -57,7 +60,7 @@ import picocli.CommandLine.Mixin;
 public final class CommandTree {
     private static final Map<String, Function<CommandContext, Object>> COMMANDS = listCommands();
     private static final Map<String, List<String>> ALIASES =
-            Map.of("impact", List.of("blast"), "prune", List.of("retention"));
+            Map.of("impact", List.of("blast"), "prune", List.of("retention"), "application", List.of("app"));
     /** The commands that describe other commands. */
     private static final Set<String> NEED_ALL = Set.of("help", "completion");
 
@@ -131,6 +134,10 @@ public final class CommandTree {
         commands.put("unused", InstanceCommands.Unused::new);
         commands.put("signals", SignalCommands::create);
         commands.put("search", SearchCommand::new);
+        commands.put("environment", CatalogCommands::createForEnvironments);
+        commands.put("application", CatalogCommands::createForApplications);
+        commands.put("context", ContextCommands::create);
+        commands.put("apply", ApplyCommand::new);
         commands.put("export", ExportCommand::new);
         commands.put("import-env", ImportEnvironmentCommand::new);
         commands.put("follow", FollowCommand::new);
@@ -168,29 +175,6 @@ public final class CommandTree {
         @Override
         public void run() {
             if (spec != null) spec.commandLine().usage(spec.commandLine().getOut());
-        }
-    }
-
-    @Command(
-            mixinStandardHelpOptions = true,
-            description = {"Print a completion script for bash and zsh.", "To load it, run: source <(attune completion)"
-            })
-    static final class CompletionCommand implements Runnable {
-        private final CommandContext context;
-
-        @CommandLine.Spec
-        CommandLine.Model.@org.jspecify.annotations.Nullable CommandSpec spec;
-
-        CompletionCommand(CommandContext context) {
-            this.context = context;
-        }
-
-        @Override
-        public void run() {
-            if (spec == null) return;
-            context.terminal()
-                    .out()
-                    .print(AutoComplete.bash("attune", spec.root().commandLine()));
         }
     }
 }

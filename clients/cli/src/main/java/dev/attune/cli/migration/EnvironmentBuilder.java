@@ -3,7 +3,6 @@ package dev.attune.cli.migration;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.cli.output.CliJson;
 import dev.attune.model.config.Coordinate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +19,6 @@ final class EnvironmentBuilder {
     private final Map<Coordinate, byte[]> files = new HashMap<>();
     private final Map<Coordinate, String> paths = new HashMap<>();
     private final Map<String, ObjectNode> settings = new TreeMap<>();
-    private final List<String> notes = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
 
     EnvironmentBuilder(ImportOptions options, SourceFiles source) {
         this.options = options;
@@ -39,15 +36,18 @@ final class EnvironmentBuilder {
         try {
             file = new Coordinate(options.environment(), place.application(), place.cluster(), place.file());
         } catch (IllegalArgumentException e) {
-            problems.add(path + ": " + e.getMessage());
+            source.refuse(path, String.valueOf(e.getMessage()));
             return;
         }
         if (text.length > SourceFiles.FILE_BYTES_MAX) {
-            problems.add(path + ": too large (expected: <= " + SourceFiles.FILE_BYTES_MAX + " bytes)");
+            source.refuse(path, "too large (expected: <= " + SourceFiles.FILE_BYTES_MAX + " bytes)");
             return;
         }
-        String earlier = paths.put(file, path);
-        if (earlier != null) problems.add(path + ": would be imported as " + file + ", like " + earlier);
+        String earlier = paths.putIfAbsent(file, path);
+        if (earlier != null) {
+            source.refuse(path, "would be imported as " + file + ", like " + earlier);
+            return;
+        }
         files.put(file, text);
         byPlace.put(file.toString(), file);
     }
@@ -64,7 +64,7 @@ final class EnvironmentBuilder {
     }
 
     void note(String note) {
-        notes.add(note);
+        source.note(note);
     }
 
     /** The settings of a file, to be filled in. */
@@ -74,14 +74,17 @@ final class EnvironmentBuilder {
 
     /** The whole; refuses what could not be placed. */
     ImportedEnvironment build() {
-        if (!problems.isEmpty()) {
+        List<String> problems = source.refused().stream()
+                .map(each -> each.path() + ": " + each.reason())
+                .toList();
+        if (!problems.isEmpty() && !source.isLive()) {
             List<String> told = problems.subList(0, Math.min(TOLD_MAX, problems.size()));
             String more = problems.size() > TOLD_MAX ? "\n… and " + (problems.size() - TOLD_MAX) + " more" : "";
             throw new IllegalArgumentException(source.name() + ": " + problems.size()
                     + " files cannot be imported. Change their names with --rename OLD=NEW, or leave them out with"
                     + " --exclude PATTERN:\n" + String.join("\n", told) + more);
         }
-        if (files.isEmpty()) {
+        if (files.isEmpty() && !source.isLive()) {
             String why = source.skipped().isEmpty()
                     ? ""
                     : "; for instance " + source.skipped().get(0).path() + ": "
@@ -92,6 +95,13 @@ final class EnvironmentBuilder {
         Map<Coordinate, byte[]> ordered = new java.util.LinkedHashMap<>();
         byPlace.values().forEach(each -> ordered.put(each, files.get(each)));
         return new ImportedEnvironment(
-                "", ordered, settings.isEmpty() ? null : settings, null, source.skipped(), notes);
+                "",
+                ordered,
+                settings.isEmpty() ? null : settings,
+                null,
+                source.skipped(),
+                source.notes(),
+                paths,
+                source.refused());
     }
 }

@@ -54,12 +54,4 @@ enum FileType {
         }
         return TEXT;
     }
-
-    /** The name with a suffix that says this; the same name when it does. */
-    String named(String name) {
-        FileType now = ofName(name);
-        boolean bare = name.indexOf('.') < 0;
-        boolean fits = now == this || this == PROPERTIES && bare || this == TEXT && now == UNKNOWN && !bare;
-        return fits ? name : name + "." + suffixes.split(" ", -1)[0];
-    }
 }

@@ -36,6 +36,11 @@ public record ImportOptions(
         return new ImportOptions(environment, null, Set.of(), Set.of(), Map.of(), List.of());
     }
 
+    /** Returns these options for a source that has only one environment or namespace. */
+    public ImportOptions withoutPart() {
+        return new ImportOptions(environment, null, profiles, applications, renames, excludes);
+    }
+
     boolean excludes(String path) {
         return excludes.stream()
                 .anyMatch(each ->

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param rules settings of the environment itself, as the API takes them; null when the source has none
  * @param skipped what is not imported
  * @param notes what people should know about the rest
+ * @param origins the path of each file in the source
+ * @param refused the files of a running server that cannot be imported
  */
 public record ImportedEnvironment(
         String from,
@@ -24,12 +27,22 @@ public record ImportedEnvironment(
         @Nullable Map<String, ObjectNode> settings,
         @Nullable ObjectNode rules,
         List<SkippedFile> skipped,
-        List<String> notes) {
+        List<String> notes,
+        Map<Coordinate, String> origins,
+        List<SkippedFile> refused) {
     public ImportedEnvironment {
         files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
         settings = settings == null ? null : Map.copyOf(settings);
         skipped = List.copyOf(skipped);
         notes = List.copyOf(notes);
+        origins = Map.copyOf(origins);
+        refused = List.copyOf(refused);
+    }
+
+    /** Returns whether the source has this path, or a folder above it, although it was not imported. */
+    public boolean leavesOut(String path) {
+        return Stream.concat(skipped.stream(), refused.stream())
+                .anyMatch(each -> path.equals(each.path()) || path.startsWith(each.path() + "/"));
     }
 
     /** The key of {@link #settings} for a file, which are the same in all clusters. */

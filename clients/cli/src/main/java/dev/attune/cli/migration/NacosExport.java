@@ -2,6 +2,9 @@ package dev.attune.cli.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +53,10 @@ final class NacosExport implements SourceSystem.Reader {
     }
 
     private static boolean isItem(String path) {
-        return path.indexOf('/') > 0 && !last(path).startsWith(".");
+        return path.indexOf('/') > 0
+                && !METADATA.contains(last(path))
+                && !OLD_METADATA.contains(last(path))
+                && !last(path).startsWith(".git");
     }
 
     private static String last(String path) {
@@ -105,6 +111,8 @@ final class NacosExport implements SourceSystem.Reader {
         FileType wanted = FileType.ofType(type);
         if (wanted == FileType.UNKNOWN && known == FileType.UNKNOWN) {
             wanted = FileType.ofContent(new String(text, StandardCharsets.UTF_8));
+            if (Documents.findKeys(dataId, Format.valueOf(wanted.name()), Bytes.wrap(text))
+                    .isEmpty()) wanted = FileType.TEXT;
             if (wanted != FileType.TEXT)
                 builder.note(path + ": the export gives it no type; by its content it is read as "
                         + wanted.name().toLowerCase(Locale.ROOT));
@@ -115,13 +123,25 @@ final class NacosExport implements SourceSystem.Reader {
             builder.note(path + ": its type is text; by its name and content it is read as "
                     + known.name().toLowerCase(Locale.ROOT));
         }
-        String file = wanted == FileType.UNKNOWN ? dataId : wanted.named(dataId);
-        builder.put(path, new EnvironmentBuilder.Place(group, Coordinate.DEFAULT_CLUSTER, file), text);
+        builder.put(path, new EnvironmentBuilder.Place(group, Coordinate.DEFAULT_CLUSTER, dataId), text);
+        Format format = wanted == FileType.UNKNOWN || Format.isFixed(dataId)
+                ? Format.of(dataId)
+                : Format.valueOf(wanted.name());
+        if (!format.isAllowedFor(dataId)) {
+            format = isA(known, text) ? Format.of(dataId) : Format.TEXT;
+            builder.note(path + ": its type " + type + " contradicts its name, so it is read as " + format.word());
+        }
+        // Without a suffix the type alone decides, so a change of the type also resets the format.
+        if (format != Format.of(dataId) || known == FileType.UNKNOWN)
+            builder.settings(group, dataId).put("format", format == Format.of(dataId) ? "" : format.word());
+        if (said != null && !said.path("desc").asText("").isBlank())
+            builder.note(path + ": its description is not imported: "
+                    + said.path("desc").asText());
         String tags = said == null ? "" : said.path("configTags").asText("");
         List<String> all = new ArrayList<>();
         if (!tags.equals("null")) for (String each : tags.split(",", -1)) if (!each.isBlank()) all.add(each.strip());
-        // The Nacos compatibility API serves the file under this data ID.
-        if (!file.equals(dataId)) all.add("nacos.dataId=" + dataId);
-        if (!all.isEmpty()) all.forEach(builder.settings(group, file).putArray("tags")::add);
+        // The Nacos compatibility API reports this type.
+        if (known == FileType.UNKNOWN && format.hasKeys()) all.add("nacos.type=" + format.word());
+        if (!all.isEmpty()) all.forEach(builder.settings(group, dataId).putArray("tags")::add);
     }
 }

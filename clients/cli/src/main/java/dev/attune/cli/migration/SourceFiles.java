@@ -5,9 +5,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
@@ -23,11 +27,12 @@ import java.util.zip.ZipFile;
  * The files of a folder or a zip by their paths, which have forward slashes whatever wrote them. What operating systems
  * and version control leave beside people's files is skipped.
  */
-final class SourceFiles {
+public final class SourceFiles {
     /** Largest file, in bytes. */
     static final int FILE_BYTES_MAX = Release.TEXT_BYTES_MAX;
 
     private static final int FILES_MAX = 10_000;
+    private static final int ENTRIES_MAX = 4 * FILES_MAX;
     private static final long BYTES_MAX = 100 << 20;
 
     /** Where zips without UTF-8 names come from most often; what it holds of ASCII is the same in every other encoding. */
@@ -39,17 +44,57 @@ final class SourceFiles {
     private final String name;
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final List<SkippedFile> skipped = new ArrayList<>();
+    private final List<SkippedFile> refused = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final boolean live;
     private long bytes;
 
-    private SourceFiles(String name) {
+    private SourceFiles(String name, boolean live) {
         this.name = name;
+        this.live = live;
+    }
+
+    /** Returns an empty source to be filled with {@link #add}. */
+    public static SourceFiles named(String name) {
+        return new SourceFiles(name, false);
+    }
+
+    /** Returns an empty source for the files of a running server. It may stay empty, and an invalid file does not stop the others. */
+    public static SourceFiles ofServer(String name) {
+        return new SourceFiles(name, true);
+    }
+
+    boolean isLive() {
+        return live;
+    }
+
+    /** Records a file or folder that is deliberately left out. */
+    public void skip(String path, String reason) {
+        skipped.add(new SkippedFile(path, reason));
+    }
+
+    /** Records a file that should be imported but cannot be. */
+    public void refuse(String path, String reason) {
+        refused.add(new SkippedFile(path, reason));
+    }
+
+    List<SkippedFile> refused() {
+        return refused;
+    }
+
+    /** Adds a remark for the user. */
+    public void note(String note) {
+        notes.add(note);
+    }
+
+    List<String> notes() {
+        return notes;
     }
 
     /** Reads a source of bounded size; {@link IllegalArgumentException} says what is wrong with it. */
-    static SourceFiles read(Path path) throws IOException {
-        SourceFiles source =
-                new SourceFiles(path.getFileName() == null ? path.toString() : String.valueOf(path.getFileName()));
-        if (Files.isDirectory(path)) source.folder(path);
+    public static SourceFiles read(Path path) throws IOException {
+        SourceFiles source = named(path.getFileName() == null ? path.toString() : String.valueOf(path.getFileName()));
+        if (Files.isDirectory(path)) source.folder(path.toRealPath());
         else if (Files.isRegularFile(path)) source.zip(path);
         else throw new IllegalArgumentException(path + ": no such folder or zip file");
         return source;
@@ -77,29 +122,59 @@ final class SourceFiles {
         return skipped;
     }
 
-    private void folder(Path folder) throws IOException {
-        List<Path> paths;
-        try (var walk = Files.walk(folder)) {
-            paths = walk.filter(each -> !each.equals(folder) && !inVersionControl(folder.relativize(each)))
-                    .limit(2L * FILES_MAX + 1)
-                    .toList();
-        }
-        for (Path path : paths) {
-            String file = folder.relativize(path).toString().replace('\\', '/');
-            // A link could lead out of the folder, to files that nobody meant to publish.
-            if (Files.isSymbolicLink(path)) skipped.add(new SkippedFile(file, "a symbolic link"));
-            if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) continue;
-            try (InputStream in = Files.newInputStream(path)) {
-                add(file, in);
-            }
-        }
-        if (VERSION_CONTROL.stream().anyMatch(each -> Files.exists(folder.resolve(each))))
-            skipped.add(new SkippedFile(".git", "the history of version control"));
+    private void folder(Path root) throws IOException {
+        Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new FolderReader(root));
     }
 
-    private static boolean inVersionControl(Path path) {
-        for (Path part : path) if (VERSION_CONTROL.contains(part.toString())) return true;
-        return false;
+    /** Follows only links that stay in the folder: others could lead to files that nobody meant to publish. */
+    private final class FolderReader extends SimpleFileVisitor<Path> {
+        private final Path root;
+        private int entries;
+
+        FolderReader(Path root) {
+            this.root = root;
+        }
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
+            return admit(folder) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+            if (admit(file) && attributes.isRegularFile())
+                try (InputStream in = Files.newInputStream(file)) {
+                    add(relative(file), in);
+                }
+            return FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+            if (!(failure instanceof FileSystemLoopException))
+                throw new IOException(file + ": cannot be read", failure);
+            skip(relative(file), "a symbolic link to a folder that contains it");
+            return FileVisitResult.CONTINUE;
+        }
+
+        private boolean admit(Path path) throws IOException {
+            if (++entries > ENTRIES_MAX) throw tooLarge(name);
+            Path target = Files.isSymbolicLink(path) && Files.exists(path) ? path.toRealPath() : path;
+            if (Files.isSymbolicLink(target) || !target.startsWith(root)) {
+                skip(relative(path), "a symbolic link whose target is not in this folder");
+                return false;
+            }
+            for (Path part : root.relativize(target))
+                if (VERSION_CONTROL.contains(part.toString())) {
+                    skip(relative(path), "the history of version control");
+                    return false;
+                }
+            return true;
+        }
+
+        private String relative(Path path) {
+            return root.relativize(path).toString().replace('\\', '/');
+        }
     }
 
     private void zip(Path path) throws IOException {
@@ -121,7 +196,7 @@ final class SourceFiles {
 
     private void zip(Path path, Charset names) throws IOException {
         try (ZipFile zip = new ZipFile(path.toFile(), names)) {
-            if (zip.size() > 2 * FILES_MAX) throw tooLarge(name);
+            if (zip.size() > ENTRIES_MAX) throw tooLarge(name);
             Enumeration<? extends ZipEntry> entries = zip.entries();
             while (entries.hasMoreElements()) {
                 ZipEntry entry = entries.nextElement();
@@ -140,7 +215,7 @@ final class SourceFiles {
     }
 
     /** Reads a file within bounds, whatever a source says about its size. */
-    private void add(String path, InputStream in) throws IOException {
+    public void add(String path, InputStream in) throws IOException {
         String last = path.substring(path.lastIndexOf('/') + 1);
         if (path.startsWith("__MACOSX/") || path.contains("/__MACOSX/") || last.startsWith("._")) {
             skipped.add(new SkippedFile(path, "written by macOS beside the files"));
@@ -152,7 +227,8 @@ final class SourceFiles {
         }
         byte[] text = in.readNBytes(FILE_BYTES_MAX + 1);
         bytes += text.length;
-        if (bytes > BYTES_MAX || files.size() >= FILES_MAX) throw tooLarge(name);
+        // One more file holds the settings of the others.
+        if (bytes > BYTES_MAX || files.size() > FILES_MAX) throw tooLarge(name);
         if (files.put(path, text) != null)
             throw new IllegalArgumentException(name + ": contains " + path + " twice (expected: each file once)");
     }

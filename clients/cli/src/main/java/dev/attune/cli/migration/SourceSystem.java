@@ -23,14 +23,29 @@ public enum SourceSystem {
 
     /** Reads a folder or zip file; {@link IllegalArgumentException} says what is wrong with it. */
     public ImportedEnvironment read(ImportOptions options, Path path) throws IOException {
-        SourceFiles source = SourceFiles.read(path);
+        return read(options, SourceFiles.read(path));
+    }
+
+    /** Gives each file of a source its address. */
+    public ImportedEnvironment read(ImportOptions options, SourceFiles source) {
+        exclude(options, source);
+        return reader().read(options, source);
+    }
+
+    /** Reads a source that holds the files of one application. Their paths are their names. */
+    public static ImportedEnvironment readApplication(ImportOptions options, SourceFiles source, String application) {
+        exclude(options, source);
+        return AttuneExport.readApplication(options, source, application);
+    }
+
+    private static void exclude(ImportOptions options, SourceFiles source) {
+        source.refused().removeIf(each -> options.excludes(each.path()));
         for (Iterator<Map.Entry<String, byte[]>> all = source.files().entrySet().iterator(); all.hasNext(); ) {
             String file = all.next().getKey();
             if (!options.excludes(file)) continue;
             source.skipped().add(new SkippedFile(file, "excluded by --exclude"));
             all.remove();
         }
-        return reader().read(options, source);
     }
 
     private Reader reader() {

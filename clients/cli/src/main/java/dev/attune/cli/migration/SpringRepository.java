@@ -1,7 +1,12 @@
 package dev.attune.cli.migration;
 
 import dev.attune.cli.migration.SpringNames.Parts;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a Spring Cloud Config server reads: {@code app.yml}, {@code app-profile.yml}, the same as {@code application.yml}
@@ -22,7 +29,17 @@ final class SpringRepository implements SourceSystem.Reader {
     /** Strongest first, as Spring has them. */
     private static final List<String> SUFFIXES = List.of("properties", "yml", "yaml", "json");
 
+    private static final Pattern PROPERTY_SOURCE = Pattern.compile("(?i).+\\.(properties|ya?ml)");
+    private static final Pattern DOCUMENTATION =
+            Pattern.compile("(?i)(readme|licen[cs]e|notice|codeowners)(\\.txt)?|.*\\.(md|adoc|rst)");
+
     private static final Set<String> OTHER_TOOLS = Set.of(
+            "pom.xml",
+            "mvnw",
+            "mvnw.cmd",
+            "dockerfile",
+            "jenkinsfile",
+            "makefile",
             "package.json",
             "package-lock.json",
             "tsconfig.json",
@@ -42,10 +59,16 @@ final class SpringRepository implements SourceSystem.Reader {
     public ImportedEnvironment read(ImportOptions options, SourceFiles source) {
         var builder = new EnvironmentBuilder(options, source);
         List<Item> items = new ArrayList<>();
+        List<String> resources = new ArrayList<>();
+        Set<String> configured = new HashSet<>(options.applications());
+        configured.add(SpringNames.SHARED);
+        for (String path : source.files().keySet())
+            if (PROPERTY_SOURCE.matcher(last(path)).matches()) configured.add(item(path).stem);
         for (String path : source.files().keySet()) {
             String reason = reasonAgainst(path);
-            if (reason.isEmpty()) items.add(item(path));
-            else builder.skip(path, reason);
+            if (!reason.isEmpty()) builder.skip(path, reason);
+            else if (isPropertySource(path, configured, options)) items.add(item(path));
+            else resources.add(path);
         }
         Set<String> chosen = options.profiles().isEmpty() ? Set.of(options.environment()) : options.profiles();
         Set<String> stems = new HashSet<>();
@@ -71,16 +94,59 @@ final class SpringRepository implements SourceSystem.Reader {
                     .add(each);
         }
         place(builder, source, found);
+        for (String path : resources) putResource(builder, path, own, source.text(path));
         return builder.build();
+    }
+
+    /** A JSON file is data, unless it is named after an application. */
+    private static boolean isPropertySource(String path, Set<String> applications, ImportOptions options) {
+        if (!path.toLowerCase(Locale.ROOT).endsWith(".json"))
+            return PROPERTY_SOURCE.matcher(last(path)).matches();
+        String stem = item(path).stem;
+        return applications.contains(stem)
+                || Stream.concat(Stream.of(options.environment()), options.profiles().stream())
+                        .anyMatch(profile -> stem.endsWith("-" + profile)
+                                && applications.contains(stem.substring(0, stem.length() - profile.length() - 1)));
+    }
+
+    /** Keeps a file that the config server serves as it is. It has no keys, so it adds none to an application. */
+    private static void putResource(EnvironmentBuilder builder, String path, Set<String> ownFolders, byte[] content) {
+        String folder = ownFolders.stream()
+                .filter(each -> path.startsWith(each + "/"))
+                .findFirst()
+                .orElse("");
+        String application = builder.named(folder.isEmpty() ? SpringNames.SHARED : last(folder));
+        String file = builder.named(folder.isEmpty() ? path : path.substring(folder.length() + 1));
+        try {
+            Names.requireFile("name", file);
+        } catch (IllegalArgumentException e) {
+            builder.skip(path, e.getMessage() + "; import it with --rename");
+            return;
+        }
+        if (content.length > SourceFiles.FILE_BYTES_MAX) {
+            builder.skip(path, "larger than " + SourceFiles.FILE_BYTES_MAX + " bytes");
+            return;
+        }
+        Format format = isText(file, content) ? Format.TEXT : Format.BINARY;
+        if (format != Format.of(file) && format.isAllowedFor(file))
+            builder.settings(application, file).put("format", format.word());
+        builder.put(path, place(application, file), content);
+    }
+
+    private static boolean isText(String file, byte[] content) {
+        try {
+            Document.read(file, Format.TEXT, Bytes.wrap(content));
+            return true;
+        } catch (AttuneException e) {
+            return false;
+        }
     }
 
     private static String reasonAgainst(String path) {
         for (String part : path.split("/", -1)) if (part.startsWith(".")) return "hidden";
         String name = path.substring(path.lastIndexOf('/') + 1);
         if (OTHER_TOOLS.contains(name.toLowerCase(Locale.ROOT))) return "belongs to another tool";
-        String suffix = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-        boolean read = name.indexOf('.') > 0 && SUFFIXES.contains(suffix);
-        return read ? "" : "not a configuration file (.yml, .yaml, .properties or .json)";
+        return DOCUMENTATION.matcher(name).matches() ? "documentation" : "";
     }
 
     private static Item item(String path) {

@@ -1,14 +1,12 @@
 package dev.attune.cli.repository;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.dircache.DirCache;
@@ -20,119 +18,87 @@ import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectInserter;
 import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.RefUpdate;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
-import org.eclipse.jgit.revwalk.RevSort;
 import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
-import org.eclipse.jgit.transport.NetRCCredentialsProvider;
 import org.eclipse.jgit.transport.PushResult;
 import org.eclipse.jgit.transport.RefSpec;
 import org.eclipse.jgit.transport.RemoteRefUpdate;
 import org.eclipse.jgit.transport.TagOpt;
-import org.eclipse.jgit.treewalk.TreeWalk;
+import org.eclipse.jgit.util.RawParseUtils;
+import org.jspecify.annotations.Nullable;
 
-/**
- * One branch of a repository. A clone without a working tree is kept in a folder, and remembers up to which commit somebody
- * has taken the branch in. For one thread.
- */
+/** One branch of a remote repository, with a bare clone as a cache. Not thread-safe. */
 public final class GitBranch implements AutoCloseable {
     private static final String MADE = "refs/made";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final Git git;
     private final Repository clone;
-    private final String address;
+    private final GitRemote remote;
     private final String branch;
 
-    private GitBranch(Repository clone, String address, String branch) {
+    private GitBranch(Repository clone, GitRemote remote, String branch) {
         this.git = new Git(clone);
         this.clone = clone;
-        this.address = address;
+        this.remote = remote;
         this.branch = branch;
     }
 
-    /**
-     * @param folder where the clone is kept; made when it is not there
-     * @param address as for {@code git clone}; passwords come from it, or from {@code .netrc}
-     */
-    public static GitBranch open(Path folder, String address, String branch) throws IOException {
-        NetRCCredentialsProvider.install();
+    /** Opens the clone in a folder, and creates it if necessary. */
+    public static GitBranch open(Path folder, GitRemote remote, String branch) throws IOException {
         Repository clone =
                 new FileRepositoryBuilder().setGitDir(folder.toFile()).setBare().build();
         if (!Files.exists(folder.resolve(Constants.HEAD))) clone.create(true);
-        return new GitBranch(clone, address, branch);
+        return new GitBranch(clone, remote, branch);
     }
 
     private String head() {
         return Constants.R_HEADS + branch;
     }
 
-    private String taken() {
-        return "refs/attune/" + branch;
-    }
-
     /** A commit of the branch. */
-    public record Commit(String id, String author, String message) {
-        private static Commit of(RevCommit commit) {
-            return new Commit(
-                    commit.getName(),
-                    commit.getAuthorIdent().getName(),
-                    commit.getFullMessage().strip());
-        }
-    }
+    public record Commit(String id, String author, String message) {}
 
-    /** Brings the clone up to date. Fails with a message for people when the branch cannot be reached. */
-    public void fetch() throws IOException {
+    /** Fetches the branch and returns its newest commit; empty if the repository has no such branch. */
+    public Optional<Commit> fetch() throws IOException {
         try {
-            git.fetch()
-                    .setRemote(address)
-                    .setRefSpecs(new RefSpec("+" + head() + ":" + head()))
-                    .setTagOpt(TagOpt.NO_TAGS)
-                    .setTimeout((int) PATIENCE.toSeconds())
-                    .call();
+            Ref newest = git.lsRemote()
+                    .setRemote(remote.address())
+                    .setHeads(true)
+                    .setCredentialsProvider(remote.credentials())
+                    .setTimeout(TIMEOUT_SECONDS)
+                    .callAsMap()
+                    .get(head());
+            if (newest == null) return Optional.empty();
+            if (!Objects.equals(newest.getObjectId(), clone.resolve(head())))
+                git.fetch()
+                        .setRemote(remote.address())
+                        .setRefSpecs(new RefSpec("+" + head() + ":" + head()))
+                        .setTagOpt(TagOpt.NO_TAGS)
+                        .setCredentialsProvider(remote.credentials())
+                        .setTimeout(TIMEOUT_SECONDS)
+                        .call();
         } catch (GitAPIException e) {
-            throw new IOException("branch " + branch + " cannot be fetched: " + e.getMessage(), e);
+            throw remote.explain("branch " + branch + " cannot be fetched", e);
         }
+        return Optional.of(describe(clone.resolve(head())));
     }
 
-    /**
-     * The commits behind the one that was taken in last, oldest first. Only the newest when none was yet, or when history was
-     * written anew.
-     */
-    public List<Commit> news() throws IOException {
-        ObjectId newest = clone.resolve(head());
-        if (newest == null) throw new IOException("there is no branch " + branch);
-        ObjectId last = clone.resolve(taken());
-        if (newest.equals(last)) return List.of();
-        try (RevWalk walk = new RevWalk(clone)) {
-            RevCommit tip = walk.parseCommit(newest);
-            if (last == null || !walk.isMergedInto(walk.parseCommit(last), tip)) return List.of(Commit.of(tip));
-            walk.reset();
-            // What a merge brings in is one step, as it was for the branch.
-            walk.setFirstParent(true);
-            walk.sort(RevSort.REVERSE);
-            walk.markStart(walk.parseCommit(newest));
-            walk.markUninteresting(walk.parseCommit(last));
-            List<Commit> news = new ArrayList<>();
-            for (RevCommit each : walk) news.add(Commit.of(each));
-            return news;
-        }
+    private Commit describe(ObjectId id) throws IOException {
+        RevCommit commit = clone.parseCommit(id);
+        return new Commit(
+                commit.getName(),
+                commit.getAuthorIdent().getName(),
+                commit.getFullMessage().strip());
     }
 
-    /** Remembers that this commit was taken in. */
-    public void taken(Commit commit) throws IOException {
-        update(taken(), ObjectId.fromString(commit.id));
-    }
-
-    /** The commit that was taken in last. */
-    public Optional<Commit> last() throws IOException {
-        ObjectId last = clone.resolve(taken());
-        if (last == null) return Optional.empty();
-        try (RevWalk walk = new RevWalk(clone)) {
-            return Optional.of(Commit.of(walk.parseCommit(last)));
-        }
+    /** Returns the files of a commit. */
+    public GitTree tree(Commit commit) throws IOException {
+        return new GitTree(clone, ObjectId.fromString(commit.id()));
     }
 
     private void update(String reference, ObjectId to) throws IOException {
@@ -141,59 +107,49 @@ public final class GitBranch implements AutoCloseable {
         update.forceUpdate();
     }
 
-    /** Writes the files of a commit below a folder. Links are left out: they could lead anywhere. */
-    public void write(Commit commit, Path folder) throws IOException {
-        try (RevWalk walk = new RevWalk(clone);
-                TreeWalk tree = new TreeWalk(clone)) {
-            tree.addTree(walk.parseCommit(ObjectId.fromString(commit.id)).getTree());
-            tree.setRecursive(true);
-            while (tree.next()) {
-                Path file = folder.resolve(tree.getPathString()).normalize();
-                if ((tree.getRawMode(0) & FileMode.TYPE_MASK) != FileMode.TYPE_FILE || !file.startsWith(folder))
-                    continue;
-                Files.createDirectories(file.getParent());
-                try (OutputStream out = Files.newOutputStream(file)) {
-                    clone.open(tree.getObjectId(0)).copyTo(out);
-                }
-            }
-        }
-    }
-
     /**
-     * Makes these the files of the branch, and publishes that.
+     * Commits and pushes these files. All other files stay as they are.
      *
-     * @param files texts by path, with slashes
-     * @return the commit; empty when the branch has them already
+     * @param parent null to create the branch
+     * @param author as in {@code Name <address>}
+     * @return the commit; empty if nothing differs
      */
-    public Optional<Commit> replace(Map<String, byte[]> files, String message) throws IOException {
-        ObjectId parent = clone.resolve(head());
+    public Optional<Commit> commit(
+            @Nullable Commit parent, Map<String, byte[]> files, Set<String> removed, String author, String message)
+            throws IOException {
+        PersonIdent parsed = RawParseUtils.parsePersonIdent(author);
+        if (parsed == null) throw new IllegalArgumentException("--author: " + author + " (expected: Name <address>)");
+        RevCommit before = parent == null ? null : clone.parseCommit(ObjectId.fromString(parent.id()));
         ObjectId made;
         try (ObjectInserter inserter = clone.newObjectInserter();
                 RevWalk walk = new RevWalk(clone)) {
-            ObjectId tree = tree(files, inserter);
-            if (parent != null && walk.parseCommit(parent).getTree().equals(tree)) return Optional.empty();
+            DirCache cache =
+                    before == null ? DirCache.newInCore() : DirCache.read(walk.getObjectReader(), before.getTree());
+            ObjectId tree = writeTree(cache, files, removed, inserter);
+            if (before != null && before.getTree().equals(tree)) return Optional.empty();
             CommitBuilder commit = new CommitBuilder();
             commit.setTreeId(tree);
-            if (parent != null) commit.setParentId(parent);
-            PersonIdent attune = new PersonIdent("Attune", "");
-            commit.setAuthor(attune);
-            commit.setCommitter(attune);
+            if (before != null) commit.setParentId(before);
+            PersonIdent person = new PersonIdent(parsed.getName(), parsed.getEmailAddress());
+            commit.setAuthor(person);
+            commit.setCommitter(person);
             commit.setMessage(message);
             made = inserter.insert(commit);
             inserter.flush();
         }
-        // The clone has it as the branch only when the repository does: else it would not be tried again.
         update(MADE, made);
         push();
-        update(head(), made);
-        try (RevWalk walk = new RevWalk(clone)) {
-            return Optional.of(Commit.of(walk.parseCommit(made)));
-        }
+        return Optional.of(describe(made));
     }
 
-    private static ObjectId tree(Map<String, byte[]> files, ObjectInserter inserter) throws IOException {
-        DirCache cache = DirCache.newInCore();
+    private static ObjectId writeTree(
+            DirCache cache, Map<String, byte[]> files, Set<String> removed, ObjectInserter inserter)
+            throws IOException {
         DirCacheBuilder builder = cache.builder();
+        for (int i = 0; i < cache.getEntryCount(); i++) {
+            String path = cache.getEntry(i).getPathString();
+            if (!files.containsKey(path) && !removed.contains(path)) builder.add(cache.getEntry(i));
+        }
         for (Map.Entry<String, byte[]> each : files.entrySet()) {
             DirCacheEntry entry = new DirCacheEntry(each.getKey());
             entry.setFileMode(FileMode.REGULAR_FILE);
@@ -207,15 +163,16 @@ public final class GitBranch implements AutoCloseable {
     private void push() throws IOException {
         try {
             for (PushResult result : git.push()
-                    .setRemote(address)
+                    .setRemote(remote.address())
+                    .setCredentialsProvider(remote.credentials())
                     .setRefSpecs(new RefSpec(MADE + ":" + head()))
-                    .setTimeout((int) PATIENCE.toSeconds())
+                    .setTimeout(TIMEOUT_SECONDS)
                     .call())
                 for (RemoteRefUpdate each : result.getRemoteUpdates())
                     if (each.getStatus() != RemoteRefUpdate.Status.OK)
-                        throw new IOException("branch " + branch + " was not taken: " + each.getStatus());
+                        throw new IOException("the push to branch " + branch + " was rejected: " + each.getStatus());
         } catch (GitAPIException e) {
-            throw new IOException("branch " + branch + " cannot be written: " + e.getMessage(), e);
+            throw remote.explain("branch " + branch + " cannot be written", e);
         }
     }
 

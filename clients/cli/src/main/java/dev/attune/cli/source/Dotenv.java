@@ -53,15 +53,15 @@ final class Dotenv {
     }
 
     private String value() {
+        int start = at;
         skipBlanks();
         if (at >= text.length()) return "";
         if (isQuote(text.charAt(at))) return pieces();
         int end = text.indexOf('\n', at);
         if (end < 0) end = text.length();
-        String value = text.substring(at, end);
-        int comment = value.startsWith("#") ? 0 : value.indexOf(" #");
         at = end;
-        return (comment < 0 ? value : value.substring(0, comment)).strip();
+        // As in a shell, a comment starts only after a blank.
+        return text.substring(start, end).split("[ \t]#", 2)[0].strip();
     }
 
     /** Quoted and bare pieces up to the first blank; behind it only a comment may stand. */

@@ -3,10 +3,14 @@ package dev.attune.cli.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.cli.output.CliJson;
+import dev.attune.model.config.Coordinate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +30,7 @@ final class NacosExportTest {
     }
 
     @Test
-    void type_decidesTheFormatWhateverTheNameEndsWith() throws Exception {
+    void dataIdKeepsItsName_andItsTypeBecomesTheFormat() throws Exception {
         Path zip = Sources.zip(
                 folder,
                 Map.of(
@@ -51,14 +55,31 @@ final class NacosExportTest {
                                         "sent.yaml",
                                         "text")));
 
-        assertThat(Sources.texts(SourceSystem.NACOS.read(ImportOptions.of("prod"), zip)))
+        ImportedEnvironment imported = SourceSystem.NACOS.read(ImportOptions.of("prod"), zip);
+
+        assertThat(formats(imported))
                 .isEqualTo(Map.of(
-                        "G/default/orders.yaml", "server:\n  port: 8081\n",
-                        "G/default/com.example.db.properties", "db.pool=5",
-                        "G/default/app.yml", "a: 1",
-                        "G/default/rules.properties.xml", "<a/>",
-                        "G/default/notes.txt", "hello",
-                        "G/default/sent.yaml", "b: 1"));
+                        "orders",
+                        "yaml",
+                        "com.example.db",
+                        "properties",
+                        "app.yml",
+                        "",
+                        "rules.properties",
+                        "text",
+                        "notes",
+                        "text",
+                        "sent.yaml",
+                        ""));
+        assertThat(Sources.texts(imported)).containsEntry("G/default/orders", "server:\n  port: 8081\n");
+    }
+
+    private static Map<String, String> formats(ImportedEnvironment imported) {
+        return imported.files().keySet().stream()
+                .collect(Collectors.toMap(Coordinate::file, file -> Objects.requireNonNull(imported.settings())
+                        .getOrDefault(ImportedEnvironment.settingsKey(file), CliJson.object())
+                        .path("format")
+                        .asText()));
     }
 
     @Test
@@ -73,8 +94,8 @@ final class NacosExportTest {
 
         ImportedEnvironment imported = SourceSystem.NACOS.read(ImportOptions.of("prod"), zip);
 
-        assertThat(Sources.texts(imported))
-                .containsOnlyKeys("G/default/orders.yaml", "G/default/com.example.db.properties", "G/default/app.json");
+        assertThat(formats(imported))
+                .isEqualTo(Map.of("orders", "yaml", "com.example.db", "properties", "app.json", ""));
         assertThat(imported.notes()).hasSize(2).allMatch(each -> each.contains("by its content"));
     }
 

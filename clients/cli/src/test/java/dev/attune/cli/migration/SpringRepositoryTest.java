@@ -76,6 +76,23 @@ final class SpringRepositoryTest {
     }
 
     @Test
+    void dataFiles_keepTheirNamesAndHaveNoKeys() throws Exception {
+        Path source = Sources.folder(
+                folder, Map.of("orders.yml", "a: 1", "routes/camel.xml", "<a/>", "identity-mapping.json", "{}"));
+
+        ImportedEnvironment imported = SourceSystem.SPRING.read(ImportOptions.of("prod"), source);
+
+        assertThat(Sources.texts(imported))
+                .containsOnlyKeys(
+                        "orders/default/application.yml",
+                        "application/default/routes/camel.xml",
+                        "application/default/identity-mapping.json");
+        assertThat(imported.settings())
+                .containsEntry(
+                        "application/identity-mapping.json", CliJson.object().put("format", "text"));
+    }
+
+    @Test
     void foldersOfApplications_areTheirs_alsoBelowOneForAll() throws Exception {
         Path source = Sources.folder(
                 folder,

@@ -11,7 +11,7 @@ public final class Imports {
 
     private Imports() {}
 
-    static boolean isImport(String key) {
+    public static boolean isImport(String key) {
         return key.equals(KEY) || key.startsWith(KEY + "[");
     }
 

@@ -1,11 +1,15 @@
 package dev.attune.server.node;
 
 import dev.attune.autopilot.tuning.TuningWiring;
+import dev.attune.centre.apply.ApplyRoutes;
+import dev.attune.centre.apply.ApplyService;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.audit.AuditLog;
 import dev.attune.centre.audit.AuditTrail;
 import dev.attune.centre.bulk.BulkFileRoutes;
 import dev.attune.centre.bulk.BulkFileService;
+import dev.attune.centre.catalog.CatalogRoutes;
+import dev.attune.centre.catalog.CatalogService;
 import dev.attune.centre.changes.ChangeRoutes;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.changes.SecretRoutes;
@@ -49,6 +53,7 @@ import dev.attune.server.session.SessionBalancer;
 import dev.attune.server.session.SessionRoutes;
 import dev.attune.server.session.SessionServices;
 import java.time.Clock;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** Puts the services of the configuration centre together over one keyspace. */
@@ -93,6 +98,10 @@ final class ServiceWiring {
         new DraftRoutes(new DraftService(files, writes)).mount(table);
         new PromotionRoutes(new PromotionService(files, settings, changes, writes, secrets, clock)).mount(table);
         leader.every(1, changes::releaseDue);
+        Executor workers = core.threads().readers();
+        new ApplyRoutes(new ApplyService(core.keyspace(), writes, secrets, settings, changes, audit, workers))
+                .mount(table);
+        new CatalogRoutes(new CatalogService(reads, files, audit, workers)).mount(table);
         OverviewService.Sources waiting = new OverviewService.Sources(
                 files, settings, changes, rollouts.rollouts(), fleet, tuning.proposals(), core.cluster()::status);
         new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);

@@ -51,6 +51,13 @@ final class AuditedRoutesTest {
             Map.entry("dropGrayRule", "gray.drop"),
             Map.entry("createChange", "change.create"),
             Map.entry("promoteEnvironment", "change.create"),
+            Map.entry("submitSourceChange", "change.create"),
+            Map.entry("updateSource", "source.update"),
+            Map.entry("putEnvironment", "environment.put"),
+            Map.entry("deleteEnvironment", "environment.delete"),
+            Map.entry("putApplication", "application.put"),
+            Map.entry("deleteApplication", "application.delete"),
+            Map.entry("putCatalogSettings", "catalog.settings"),
             Map.entry("editChange", "change.edit"),
             Map.entry("submitChange", "change.submit"),
             Map.entry("approveChange", "change.approve"),
@@ -127,6 +134,8 @@ final class AuditedRoutesTest {
             "listDraftKeys",
             "editDraft",
             "backtestPolicies",
+            "compareSource",
+            "dryRunSource",
             "checkImport",
             "checkFile");
 
@@ -155,6 +164,7 @@ final class AuditedRoutesTest {
             rollouts(as);
             rest(as);
             notifications(as);
+            sourcesAndCatalog(as);
 
             Set<String> seen = new HashSet<>();
             JsonNode records = as.json("GET", "/api/v1/audit?limit=500", "").get("records");
@@ -183,6 +193,26 @@ final class AuditedRoutesTest {
         as.done("DELETE", ORDERS + "gone.yaml", "");
         as.done("PUT", "/api/v1/envs/prod/settings", "{\"keepReleases\":1,\"keepDays\":0}");
         as.done("POST", "/api/v1/envs/prod/retention", "");
+    }
+
+    private static void sourcesAndCatalog(Caller as) throws Exception {
+        String source = "/api/v1/envs/applied/sources/git";
+        String files = "[{\"path\":\"a/default/a.txt\",\"origin\":\"a\",\"base64\":\"YQ==\"}]";
+        as.done("POST", source + "/compare", "{\"files\":" + files + "}");
+        as.done("POST", source + "/dry-run", "{\"release\":true,\"changes\":[" + files + "]}");
+        as.done(
+                "POST",
+                source + "/changes",
+                "{\"message\":\"\",\"release\":true,\"retry\":true,\"files\":" + files + "}");
+        as.done("GET", source, "");
+        as.done("POST", source, "{\"adopt\":[],\"forget\":[\"a/default/a.txt\"],\"keepChanges\":[]}");
+        for (String path : List.of("/api/v1/envs/empty", "/api/v1/envs/applied/apps/empty")) {
+            as.done("PUT", path, "{}");
+            as.done("GET", path, "");
+            as.done("DELETE", path, "");
+        }
+        as.done("PUT", "/api/v1/catalog/settings", "{\"strict\":false}");
+        as.done("GET", "/api/v1/catalog/settings", "");
     }
 
     private static void notifications(Caller as) throws Exception {

@@ -30,7 +30,7 @@ public final class BulkFileRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/search", Permission.READ, "search", this::search)
                 .needs(Verb.READ)
-                .query("q", "text to find in keys, values and names, whatever its case")
+                .query("q", "text to find in names, keys, values and lines, in any letter case")
                 .query("env", "only this environment")
                 .query("app", "only this application")
                 .query("tag", "only files with this tag")

@@ -239,6 +239,11 @@ public final class ChangeService {
         return step(caller, Verb.APPROVE, environment, id, "change.reject", (flow, change) -> flow.reject(change, why));
     }
 
+    /** Rejects a change that its source no longer wants. Like reopening, this needs only the permission to edit. */
+    public CompletableFuture<Change> withdraw(Principal caller, String environment, String id, String why) {
+        return step(caller, Verb.EDIT, environment, id, "change.reject", (flow, change) -> flow.reject(change, why));
+    }
+
     /** Turns a change into a draft again. */
     public CompletableFuture<Change> reopen(Principal caller, String environment, String id) {
         return held(caller, Verb.EDIT, environment, id).thenCompose(held -> digest(held)

@@ -378,14 +378,15 @@ public final class FileService {
                         found.revision));
     }
 
-    /** The environments that have, or had, files and of which the caller may see any. */
+    /** Returns the environments that the caller may see. */
     public CompletableFuture<NameListing> environments(Principal caller, ReadLevel level) {
         caller.require(Permission.KNOWN);
         return names(FileKeys.all(), level, key -> FileKeys.parse(key).file().environment(), FileKeys::ofEnvironment)
+                .thenCompose(found -> writes.catalog().complete("", found))
                 .thenApply(found -> found.only(caller.rights()::sees));
     }
 
-    /** The applications of an environment that have, or had, files and of which the caller may see any. */
+    /** Returns the applications of an environment that the caller may see. */
     public CompletableFuture<NameListing> applications(Principal caller, String environment, ReadLevel level) {
         caller.require(Permission.KNOWN);
         return names(
@@ -393,6 +394,7 @@ public final class FileService {
                         level,
                         key -> FileKeys.parse(key).file().application(),
                         application -> FileKeys.ofApplication(environment, application))
+                .thenCompose(found -> writes.catalog().complete(environment, found))
                 .thenApply(found -> found.only(name -> caller.rights().allows(Verb.READ, environment, name, "")));
     }
 

@@ -151,6 +151,15 @@ public final class FileWrites {
                         () -> parseAndEncrypt(snapshot.file(), format, content), workers));
     }
 
+    /** Returns a write path on another keyspace. It shares no cache with this one. */
+    public FileWrites on(Keyspace keyspace) {
+        return new FileWrites(keyspace, clock, FileService.TEXT_BYTES_MAX, secrets, workers, policies);
+    }
+
+    CatalogReader catalog() {
+        return new CatalogReader(reads, workers);
+    }
+
     /** For work on texts, which may take long. */
     public Executor workers() {
         return workers;

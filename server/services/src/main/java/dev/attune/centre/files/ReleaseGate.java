@@ -66,6 +66,7 @@ final class ReleaseGate {
             Draft draft,
             Clearance clearance) {
         return requireAllowed(snapshot, content, draft, clearance)
+                .thenCompose(allowed -> writes.catalog().requireKnownNames(snapshot))
                 .thenCompose(allowed -> requireUsableSecrets(snapshot, content))
                 .thenCompose(usable -> writes.validateAndBind(snapshot, content, pending))
                 .thenCompose(bound -> noteFormatChange(snapshot, content.format(), content.bytes(), bound));

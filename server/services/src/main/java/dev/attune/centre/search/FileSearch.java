@@ -10,22 +10,32 @@ import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.config.settings.FileSettings;
-import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Finds keys and values in the current files that the caller may see. Secrets are masked for every caller. */
+/** Finds names, keys, values and lines in the current files that the caller may see. Secrets are masked for every caller. */
 public final class FileSearch {
-    private static final int FILES_MAX = 5_000;
+    private static final int FILES_MAX = 10_000;
+    private static final int EXCERPT_CHARS = 200;
     private static final int HITS_MAX = 200;
+    private static final Pattern COMMENT = Pattern.compile("#|!|//|/\\*|<!--");
+    private static final Pattern PARENT = Pattern.compile("\\W*+([\\w.-]++)\\W*+");
     private static final int VALUE_CHARS_MAX = 2 << 20;
 
     private final FileService files;
@@ -79,7 +89,7 @@ public final class FileSearch {
                         && wish.owner.map(settings.owner()::equals).orElse(true);
                 if (!fits) return CompletableFuture.completedFuture(true);
                 return files.read(caller, file, ReadLevel.STALE).thenApply(view -> {
-                    look(file, view.release().text(), settings);
+                    look(file, view.format(), view.release().text(), settings);
                     return !isFull();
                 });
             });
@@ -97,18 +107,45 @@ public final class FileSearch {
                     });
         }
 
-        private void look(Coordinate file, Bytes text, FileSettings said) {
-            if (wanted.isEmpty() || contains(file.file())) hit(file, said, "", "");
-            try {
-                Map<String, String> keys = Documents.keys(file.file(), text);
-                if (keys == null || wanted.isEmpty()) return;
-                keys.forEach((key, value) -> {
-                    String shown = Secrets.mask(value);
-                    if (contains(key) || contains(shown)) hit(file, said, key, shown);
-                });
-            } catch (AttuneException e) {
-                // Written before the present rules: found by its name only.
+        private void look(Coordinate file, Format format, Bytes content, FileSettings settings) {
+            if (contains(file.file())) hit(file, settings, null, null, null);
+            if (wanted.isEmpty() || format == Format.BINARY) return;
+            int before = hits.size();
+            Documents.findKeys(file.file(), format, content).orElse(Map.of()).forEach((key, value) -> {
+                String shown = Secrets.mask(value);
+                if (contains(key) || contains(shown)) hit(file, settings, key, shown, null);
+            });
+            List<SearchResponse.Hit> keys = List.copyOf(hits.subList(before, hits.size()));
+            Iterator<String> lines =
+                    Secrets.mask(TextFile.shown(content)).lines().iterator();
+            for (int number = 1; lines.hasNext() && !isFull(); number++) {
+                String line = lines.next().strip();
+                if (contains(line) && keys.stream().noneMatch(key -> repeats(line, key)))
+                    hit(file, settings, null, excerpt(line), number);
             }
+        }
+
+        /** Returns whether a line only shows a key that was found already, or opens one of its parents. */
+        private boolean repeats(String line, SearchResponse.Hit hit) {
+            if (COMMENT.matcher(line).lookingAt()) return false;
+            String value = Objects.requireNonNull(hit.value());
+            Matcher parent = PARENT.matcher(line);
+            return parent.matches()
+                    ? Objects.requireNonNull(hit.key()).contains(parent.group(1)) || value.contains(parent.group(1))
+                    : Stream.of("", "\"", "'", ",", "\",")
+                            .anyMatch(end -> !value.isEmpty() && line.endsWith(value + end));
+        }
+
+        private String excerpt(String line) {
+            if (line.length() <= EXCERPT_CHARS) return line;
+            int start = Math.max(
+                    0,
+                    Math.min(
+                            line.toLowerCase(Locale.ROOT).indexOf(wanted) - EXCERPT_CHARS / 4,
+                            line.length() - EXCERPT_CHARS));
+            return (start > 0 ? "…" : "")
+                    + line.substring(start, start + EXCERPT_CHARS)
+                    + (start + EXCERPT_CHARS < line.length() ? "…" : "");
         }
 
         private boolean isFull() {
@@ -119,11 +156,15 @@ public final class FileSearch {
             return text.toLowerCase(Locale.ROOT).contains(wanted);
         }
 
-        private void hit(Coordinate file, FileSettings said, String key, String value) {
+        private void hit(
+                Coordinate file,
+                FileSettings settings,
+                @Nullable String key,
+                @Nullable String value,
+                @Nullable Integer line) {
             if (isFull()) return;
-            valueChars += key.length() + value.length();
-            hits.add(new SearchResponse.Hit(
-                    FileJson.location(file), said.owner(), key.isEmpty() ? null : key, key.isEmpty() ? null : value));
+            valueChars += value == null ? 0 : value.length();
+            hits.add(new SearchResponse.Hit(FileJson.location(file), settings.owner(), key, value, line));
         }
     }
 }

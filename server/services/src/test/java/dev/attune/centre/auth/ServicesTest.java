@@ -8,10 +8,12 @@ import dev.attune.api.events.Notice;
 import dev.attune.api.notify.ChannelRequest;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.centre.apply.ApplyService;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.audit.AuditLog;
 import dev.attune.centre.audit.AuditTrail;
 import dev.attune.centre.bulk.BulkFileService;
+import dev.attune.centre.catalog.CatalogService;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.cluster.ClusterOperations;
 import dev.attune.centre.cluster.ClusterService;
@@ -142,6 +144,8 @@ final class ServicesTest {
                 OverviewService.class,
                 TimelineService.class,
                 KeyService.class,
+                ApplyService.class,
+                CatalogService.class,
                 FileService.class,
                 DraftService.class,
                 PromotionService.class,
@@ -217,6 +221,7 @@ final class ServicesTest {
         ChangeService changes = new ChangeService(reads, writes, rollouts.service(), audit, Clock.systemUTC());
         changes(changes);
         promotions(files, new SettingsService(reads, audit), changes, writes);
+        ApplyAndCatalogRows.add(matrix, store, writes, changes, audit);
         OverviewService attention = new OverviewService(new OverviewService.Sources(
                 files,
                 new SettingsService(reads, audit),
@@ -461,6 +466,7 @@ final class ServicesTest {
         matrix.row("ChangeService.submit/3", Set.of(Verb.EDIT), by -> changes.submit(by, "prod", "c"));
         matrix.row("ChangeService.approve/4", Set.of(Verb.APPROVE), by -> changes.approve(by, "prod", "c", ""));
         matrix.row("ChangeService.reject/4", Set.of(Verb.APPROVE), by -> changes.reject(by, "prod", "c", ""));
+        matrix.row("ChangeService.withdraw/4", Set.of(Verb.EDIT), by -> changes.withdraw(by, "prod", "c", ""));
         matrix.row("ChangeService.reopen/3", Set.of(Verb.EDIT), by -> changes.reopen(by, "prod", "c"));
         matrix.row("ChangeService.schedule/4", Set.of(Verb.RELEASE), by -> changes.schedule(by, "prod", "c", 0));
         matrix.row("ChangeService.release/3", Set.of(Verb.RELEASE), by -> changes.release(by, "prod", "c"));

@@ -2,121 +2,151 @@ package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.rest.RecordingReceiver;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.eclipse.jgit.api.Git;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.eclipse.jgit.api.ResetCommand;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Environments and branches of a repository. */
-final class GitTest {
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    private Path directory;
-
-    @SuppressWarnings("NullAway.Init")
-    private OneNode centre;
-
-    @SuppressWarnings("NullAway.Init")
-    private Git repository;
-
-    @BeforeEach
-    void start() throws Exception {
-        centre = OneNode.start(directory, "node", "k1 " + Centre.key(1));
-        repository = Git.init()
-                .setDirectory(directory.resolve("people").toFile())
-                .setInitialBranch("main")
-                .call();
+/** Each test has an environment and a repository of the same name. */
+final class GitTest extends SharedNodeFixture {
+    private Git open(String name) throws Exception {
+        Path folder = directory.resolve(name);
+        return Files.exists(folder.resolve(".git"))
+                ? Git.open(folder.toFile())
+                : Git.init()
+                        .setDirectory(folder.toFile())
+                        .setInitialBranch("main")
+                        .call();
     }
 
-    @AfterEach
-    void stop() {
-        repository.close();
-        centre.close();
-    }
-
-    private String address() {
-        return directory.resolve("people").toUri().toString();
-    }
-
-    private void commit(String author, String message, String file, String text) throws Exception {
-        Path path = directory.resolve("people").resolve(file);
-        Files.createDirectories(path.getParent());
-        if (text.isEmpty()) repository.rm().addFilepattern(file).call();
-        else {
-            Files.writeString(path, text);
-            repository.add().addFilepattern(file).call();
+    private void commit(String name, String message) throws Exception {
+        try (Git git = open(name)) {
+            git.add().addFilepattern(".").call();
+            git.commit()
+                    .setAll(true)
+                    .setAuthor("Ana", "")
+                    .setMessage(message)
+                    .setSign(false)
+                    .call();
         }
-        repository
-                .commit()
-                .setAuthor(author, "")
-                .setMessage(message)
-                .setSign(false)
-                .call();
     }
 
-    private String follow(String... more) {
-        String[] words = {"follow", "prod", address(), "--once", "--clone", "clone"};
-        String[] all = java.util.Arrays.copyOf(words, words.length + more.length);
-        System.arraycopy(more, 0, all, words.length, more.length);
-        return centre.ok("", all);
+    /** Returns a command that starts without a clone. */
+    private String follow(String name) {
+        return "follow " + name + " " + directory.resolve(name).toUri() + " --once --clone " + UUID.randomUUID();
     }
 
     @Test
-    void eachCommit_isARelease_andWhatIsRefusedIsPassedOver() throws Exception {
-        commit("Ana", "Begin", "orders/default/app.yaml", "size: 1\n");
-        follow();
-        commit("Ben", "Grow\n\nBecause.", "orders/default/app.yaml", "size: 2\n");
-        commit("Ben", "Break", "orders/default/app.yaml", "size: [\n");
-        commit("Ana", "Mend", "orders/default/app.yaml", "size: 3\n");
-        commit("Ana", "Add", "orders/default/more.yaml", "a: 1\n");
+    void newestValidCommit_isTheEnvironment() throws Exception {
+        for (String name : List.of("app", "old", "gone")) write("prod/orders/default/" + name + ".yaml", "size: 1\n");
+        commit("prod", "Begin\n\nBecause.");
+        ok(follow("prod"));
+        ok("delete prod/orders/gone.yaml");
+        remove("prod/orders/default/old.yaml");
+        remove("prod/orders/default/gone.yaml");
+        write("prod/orders/default/my notes.txt", "x");
+        commit("prod", "Break");
+        assertThat(exits(2, follow("prod"))).contains("my notes.txt");
 
-        assertThat(follow()).contains("is passed over", "app.yaml");
-        assertThat(centre.ok("", "get", "prod/orders/app.yaml")).contains("size: 3");
-        assertThat(centre.ok("", "history", "prod/orders/app.yaml", "-o", "json"))
-                .contains("Begin\\n\\nAna, commit ", "Grow\\n\\nBen, commit ", "Mend")
-                .doesNotContain("Break");
+        remove("prod/orders/default/my notes.txt");
+        write("prod/orders/default/app.yaml", "size: 999\n");
+        commit("prod", "Mistake");
+        write("prod/orders/default/app.yaml", "size: 3\n");
+        commit("prod", "Repair");
 
-        commit("Ana", "Remove", "orders/default/more.yaml", "");
-        assertThat(follow()).contains("deleted prod/orders/more.yaml");
-        assertThat(follow()).as("nothing new").isEmpty();
+        assertThat(ok(follow("prod"))).contains("deleted prod/orders/old.yaml");
+        assertThat(ok("history prod/orders/app.yaml -o json"))
+                .contains("Begin\\n\\nAna, commit ", "Repair")
+                .doesNotContain("Mistake");
+        assertThat(ok(follow("prod"))).isEmpty();
+        put("prod/orders/app.yaml", "size: 4\n");
+        assertThat(ok(follow("prod"))).contains("changed prod/orders/app.yaml");
     }
 
     @Test
-    void files_areLaidOutAsSpringReadsThem() throws Exception {
-        commit("Ana", "Begin", "orders.yml", "size: 1\n");
-        commit("Ana", "Prod", "orders-prod.yml", "size: 9\n");
+    void rejectedChange_isNotSubmittedAgain() throws Exception {
+        ok("settings env gated --approvals 1");
+        write("gated/orders.yml", "size: 1\n");
+        commit("gated", "Begin");
 
-        follow("--from", "spring");
+        exits(10, follow("gated") + " --from spring");
+        ok("change reject gated " + changes("gated", "REVIEW").get(0) + " -m no");
 
-        assertThat(centre.ok("", "get", "prod/orders/application-prod.yml")).contains("size: 9");
+        assertThat(exits(10, follow("gated") + " --from spring")).contains("is rejected");
+        assertThat(changes("gated", "REVIEW")).isEmpty();
     }
 
     @Test
-    void whatCouldNotBeWritten_isWrittenTheNextTime() throws Exception {
-        centre.ok("size: 7\n", "put", "prod/orders/app.yaml");
-        Path later = directory.resolve("later");
-        String[] words = {"commit", "prod", later.toUri().toString(), "--clone", "clone"};
+    void symbolicLinks_areFollowedInsideTheRepositoryAndDeleteNothing() throws Exception {
+        write("linked/common.yaml", "a: 2\n");
+        write("linked/docs/img/a.txt", "x");
+        for (String name : List.of("in", "out")) write("linked/config/a/default/" + name + ".yaml", "a: 1\n");
+        commit("linked", "Begin");
+        ok(follow("linked") + " --path config");
+        for (var link : Map.of("in", "../../../common.yaml", "out", "../../../../outside.yaml")
+                .entrySet()) {
+            Path file = directory.resolve("linked/config/a/default/" + link.getKey() + ".yaml");
+            Files.delete(file);
+            Files.createSymbolicLink(file, Path.of(link.getValue()));
+        }
+        commit("linked", "Link");
 
-        centre.refused("", words);
-        Git.init().setDirectory(later.toFile()).setBare(true).call().close();
-
-        assertThat(centre.ok("", words)).contains("committed 1 files as ");
+        assertThat(ok(follow("linked") + " --path config/")).contains("out.yaml: a symbolic link");
+        assertThat(ok("get linked/a/in.yaml")).isEqualTo("a: 2\n");
+        assertThat(ok("get linked/a/out.yaml")).isEqualTo("a: 1\n");
+        assertThat(ok("list linked")).doesNotContain("docs");
     }
 
     @Test
-    void anEnvironment_isWrittenToABranch() throws Exception {
-        commit("Ana", "Begin", "README", "text\n");
-        centre.ok("size: 7\n", "put", "prod/orders/app.yaml");
+    void tokenInTheAddress_isSentButNotPrinted() {
+        try (RecordingReceiver server = new RecordingReceiver()) {
+            server.respond(401, "", Map.of("WWW-Authenticate", "Basic realm=\"git\""));
 
-        String first = centre.ok("", "commit", "prod", address(), "--branch", "released", "--clone", "clone");
-        String second = centre.ok("", "commit", "prod", address(), "--branch", "released", "--clone", "clone");
+            assertThat(exits(1, "follow any " + server.origin().replace("://", "://t0ken@") + "/x.git --once"))
+                    .contains(".netrc")
+                    .doesNotContain("t0ken");
+            assertThat(server.requests()).anyMatch(request -> request.headers().containsKey("authorization"));
+        }
+    }
 
-        assertThat(first).contains("committed 1 files as ");
-        assertThat(second).contains("has these files already");
-        repository.checkout().setName("released").call();
-        assertThat(directory.resolve("people/orders/default/app.yaml")).hasContent("size: 7");
+    @Test
+    void failedCommit_isWrittenTheNextTime() throws Exception {
+        put("later/orders/app.yaml", "size: 7\n");
+        String command = "commit later " + directory.resolve("later").toUri();
+        exits(1, command);
+
+        open("later").close();
+
+        assertThat(ok(command)).contains("committed 1 files as ");
+        assertThat(ok(command)).contains("has these files already");
+    }
+
+    @Test
+    void commit_removesOnlyFilesThatTheEnvironmentDeleted() throws Exception {
+        write("saved/orders/src/Main.java", "class Main {}\n");
+        write("saved/orders/default/old.yaml", "a: 1\n");
+        commit("saved", "Begin");
+        put("saved/orders/app.yaml", "size: 7\n");
+        ok("settings file saved/orders/app.yaml --owner ada");
+        put("saved/orders/old.yaml", "a: 1\n");
+        ok("delete saved/orders/old.yaml");
+        String address = directory.resolve("saved").toUri().toString();
+
+        assertThat(exits(3, "commit svaed " + address)).contains("Nothing was committed");
+        node.ok("", "commit", "saved", address, "--author", "Ben <ben@example.org>");
+
+        try (Git git = open("saved")) {
+            git.reset().setMode(ResetCommand.ResetType.HARD).call();
+            assertThat(git.log().call().iterator().next().getAuthorIdent().getEmailAddress())
+                    .isEqualTo("ben@example.org");
+        }
+        assertThat(directory.resolve("saved/orders/src/Main.java")).exists();
+        assertThat(directory.resolve("saved/orders/default/old.yaml")).doesNotExist();
+        assertThat(ok("apply saved --check --exclude **.java")).contains("1 unchanged");
     }
 }

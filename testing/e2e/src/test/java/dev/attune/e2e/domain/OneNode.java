@@ -4,6 +4,7 @@ import dev.attune.consensus.MemberId;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.options.NodeOptions;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -40,7 +41,16 @@ final class OneNode implements AutoCloseable {
         return cli().refused(input, arguments);
     }
 
-    private InProcessCli cli() {
+    /** Returns the command line of a new token with this name and role. */
+    InProcessCli as(String name, String role) throws IOException {
+        ok("", "token", "create", name, "--role", role, "--to", name + ".token");
+        return new InProcessCli(
+                directory,
+                cli().endpoints(),
+                Files.readString(directory.resolve(name + ".token")).strip());
+    }
+
+    InProcessCli cli() {
         return new InProcessCli(directory, "http://127.0.0.1:" + node.apiPort(), token);
     }
 

@@ -103,7 +103,7 @@ final class RoundTripTest {
 
     @Test
     void answersForPrograms_haveTheirReleasedFields() {
-        assertThat(centre.ok("", "export", "full/orders", "json.zip", "-o", "json"))
+        assertThat(centre.ok("", "export", "full/zshared", "json.zip", "-o", "json"))
                 .contains("\"file\"", "\"files\"", "\"bytes\"");
         assertThat(centre.ok("", "import-env", "json", "json.zip", "--dry-run", "-o", "json"))
                 .contains("\"changes\"", "\"id\"", "\"state\"", "\"edits\"");

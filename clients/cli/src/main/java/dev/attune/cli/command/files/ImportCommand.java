@@ -12,6 +12,8 @@ import dev.attune.cli.output.Table;
 import dev.attune.cli.source.KeyValueSource;
 import dev.attune.cli.source.KeyValueTarget;
 import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -25,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +39,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Import keys from a .env, properties, YAML or JSON file, or all files of a folder.",
-            "Files of a folder keep their names."
+            "The keys replace the whole content of the file. Files of a folder keep their names."
         })
 public final class ImportCommand implements Callable<Integer> {
     private static final String PROCESS_ENVIRONMENT = "env:";
@@ -113,7 +116,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     /** Marks the values of keys that are secret in the current release. */
-    private static byte[] keepSecrets(FileApi api, Coordinate file, byte[] text) {
+    private byte[] keepSecrets(FileApi api, Coordinate file, byte[] text) {
         Bytes current;
         try {
             current = Bytes.wrap(api.content(file, null).bytes());
@@ -121,8 +124,23 @@ public final class ImportCommand implements Callable<Integer> {
             if (e.code() == ErrorCode.NOT_FOUND) return text;
             throw e;
         }
+        warnOfRemovedKeys(file, current, Bytes.wrap(text));
         return SecretMarks.replaceKeepingSecrets(file.file(), current, Bytes.wrap(text))
                 .toArray();
+    }
+
+    private void warnOfRemovedKeys(Coordinate file, Bytes current, Bytes imported) {
+        Format type = Format.of(file.file());
+        Documents.findKeys(file.file(), type, imported).ifPresent(keys -> {
+            List<String> removed = Documents.findKeys(file.file(), type, current).orElse(Map.of()).keySet().stream()
+                    .filter(key -> !keys.containsKey(key))
+                    .toList();
+            if (!removed.isEmpty())
+                context.terminal()
+                        .say("warning: the import replaces " + FileAddress.show(file)
+                                + " and removes the keys that the source lacks: " + removed.get(0)
+                                + (removed.size() > 1 ? " and " + (removed.size() - 1) + " more" : ""));
+        });
     }
 
     private byte[] single() throws IOException {
@@ -168,10 +186,14 @@ public final class ImportCommand implements Callable<Integer> {
         }
         List<Path> paths;
         try (var listed = Files.list(folder)) {
-            paths = listed.filter(Files::isRegularFile)
-                    .filter(path -> !name(path).startsWith("."))
-                    .sorted()
-                    .toList();
+            Map<Boolean, List<Path>> taken = listed.sorted()
+                    .collect(Collectors.partitioningBy(
+                            path -> Files.isRegularFile(path) && !name(path).startsWith(".")));
+            paths = taken.getOrDefault(true, List.of());
+            for (Path each : taken.getOrDefault(false, List.of()))
+                context.terminal()
+                        .say("left out " + name(each)
+                                + ": only attune apply ENV/APP DIR reads subfolders and hidden files");
         }
         if (paths.isEmpty()) throw new IllegalArgumentException(source + ": the folder contains no files");
         String base = argument.address.endsWith("/") ? argument.address : argument.address + "/";

@@ -1,12 +1,16 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.ApplicationList;
+import dev.attune.api.files.EnvironmentList;
+import dev.attune.api.files.FileList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.TimeFormatter;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Table;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,13 +41,18 @@ public final class ListCommand implements Callable<Integer> {
         String[] parts = trimmed.isEmpty() ? new String[0] : trimmed.split("/", -1);
         ApiClient client = context.client();
         switch (parts.length) {
-            case 0 -> names(client.get("/api/v1/envs"), "environments", "ENVIRONMENT");
+            case 0 ->
+                context.answer(
+                        client.get("/api/v1/envs", EnvironmentList.class),
+                        list -> showNames("ENVIRONMENT", list.environments()));
             case 1 ->
-                names(
-                        client.get("/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps"),
-                        "applications",
-                        "APPLICATION");
-            case 2 -> files(new FileApi(client).list(parts[0], parts[1], cluster));
+                context.answer(
+                        client.get("/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps", ApplicationList.class),
+                        list -> showNames("APPLICATION", list.applications()));
+            case 2 ->
+                context.answer(
+                        new ApiResponse<>(new FileApi(client).list(parts[0], parts[1], cluster), FileList.class),
+                        this::showFiles);
             default ->
                 throw new IllegalArgumentException(
                         place + " is neither an environment nor an application (expected: ENV or ENV/APP)");
@@ -51,27 +60,29 @@ public final class ListCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void names(JsonNode answer, String field, String heading) {
-        context.answer(answer, () -> {
-            var table = Table.of(heading);
-            answer.path(field).forEach(each -> table.row(each.asText()));
-            return context.show(table);
-        });
+    private void warnIfEmpty(boolean empty) {
+        if (empty && !place.isEmpty())
+            context.terminal().say("warning: " + place + " does not exist, or has nothing that you may read");
     }
 
-    private void files(JsonNode files) {
-        context.answer(files, () -> {
-            var table = Table.of("FILE", "CLUSTER", "RELEASE", "REVISION", "AUTHOR", "TIME");
-            for (JsonNode file : files.path("files")) {
-                table.row(
-                        file.path("file").asText(),
-                        file.path("cluster").asText(),
-                        FileApi.release(file),
-                        file.path("revision").asLong(),
-                        file.path("author").asText(),
-                        TimeFormatter.show(file.path("time").asText()));
-            }
-            return context.show(table);
-        });
+    private String showNames(String heading, List<String> names) {
+        warnIfEmpty(names.isEmpty());
+        var table = Table.of(heading);
+        names.forEach(table::row);
+        return context.show(table);
+    }
+
+    private String showFiles(FileList list) {
+        warnIfEmpty(list.files().isEmpty());
+        var table = Table.of("FILE", "CLUSTER", "RELEASE", "REVISION", "AUTHOR", "TIME");
+        for (FileList.Entry file : list.files())
+            table.row(
+                    file.location().file(),
+                    file.location().cluster(),
+                    file.release(),
+                    file.revision(),
+                    file.author(),
+                    TimeFormatter.show(file.time()));
+        return context.show(table);
     }
 }

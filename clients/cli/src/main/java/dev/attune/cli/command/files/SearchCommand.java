@@ -1,11 +1,13 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.FileLocation;
+import dev.attune.api.transfer.SearchResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.output.Table;
 import dev.attune.model.config.Coordinate;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code search} command. */
-@Command(mixinStandardHelpOptions = true, description = "Search keys, values and file names in all environments.")
+@Command(
+        mixinStandardHelpOptions = true,
+        description = "Search file names, keys, values and all other text in all environments.")
 public final class SearchCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -59,20 +63,16 @@ public final class SearchCommand implements Callable<Integer> {
             String value = values[i];
             if (value != null) query.add(names[i] + "=" + ApiRequest.encode(value));
         }
-        JsonNode answer = context.client().get("/api/v1/search" + query);
-        context.answer(answer, () -> {
+        context.answer(context.client().get("/api/v1/search" + query, SearchResponse.class), found -> {
             Table table = Table.of("FILE", "KEY", "VALUE");
-            for (JsonNode hit : answer.path("hits"))
+            for (SearchResponse.Hit hit : found.hits()) {
+                FileLocation at = hit.location();
                 table.row(
-                        FileAddress.show(new Coordinate(
-                                hit.path("environment").asText(),
-                                hit.path("application").asText(),
-                                hit.path("cluster").asText(),
-                                hit.path("file").asText())),
-                        hit.path("key").asText(),
-                        hit.path("value").asText());
-            return context.show(table)
-                    + (answer.path("truncated").asBoolean() ? "… and more; --in ENV/APP searches only there\n" : "");
+                        FileAddress.show(new Coordinate(at.environment(), at.application(), at.cluster(), at.file())),
+                        hit.line() == null ? Objects.requireNonNullElse(hit.key(), "") : "(line " + hit.line() + ")",
+                        Objects.requireNonNullElse(hit.value(), ""));
+            }
+            return context.show(table) + (found.truncated() ? "… and more; --in ENV/APP searches only there\n" : "");
         });
         return 0;
     }

@@ -29,12 +29,17 @@ public record CommandContext(
         if (options.timeoutSeconds < 1) {
             throw new IllegalArgumentException("--timeout: " + options.timeoutSeconds + " (expected: >= 1)");
         }
-        return new ConnectionSettings(environment, workingDirectory)
+        return connectionSettings()
                 .resolve(
                         options.endpoints,
                         options.tokenFile,
                         options.authority,
                         Duration.ofSeconds(options.timeoutSeconds));
+    }
+
+    /** Returns the settings of the context that applies to this run. */
+    public ConnectionSettings connectionSettings() {
+        return new ConnectionSettings(environment, workingDirectory).selectContext(options.context, options.endpoints);
     }
 
     /** A client for {@link #connection()}. */

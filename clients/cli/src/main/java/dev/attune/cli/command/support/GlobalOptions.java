@@ -13,7 +13,14 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "URL[,URL…]",
             description = "Addresses of one or more nodes.")
-    @Nullable String endpoints;
+    public @Nullable String endpoints;
+
+    @Option(
+            names = "--context",
+            scope = ScopeType.INHERIT,
+            paramLabel = "CONTEXT",
+            description = "Use the address and token of this context.")
+    public @Nullable String context;
 
     @Option(
             names = "--token-file",
@@ -27,7 +34,7 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             description = "Trust the certificates in this PEM file (default: those that Java trusts).")
-    @Nullable Path authority;
+    public @Nullable Path authority;
 
     @Option(
             names = "--timeout",

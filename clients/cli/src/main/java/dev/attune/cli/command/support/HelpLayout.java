@@ -36,8 +36,11 @@ public final class HelpLayout {
         tasks.put("Programs", List.of("effective", "env", "exec", "agent", "watch", "instances", "impact", "unused"));
         tasks.put("Gradual and reviewed releases", List.of("release", "rollout", "change", "gray", "notify"));
         tasks.put("Automatic tuning", List.of("tune", "signals"));
-        tasks.put("Import and export", List.of("import", "import-env", "export"));
-        tasks.put("Access and rules", List.of("login", "logout", "token", "group", "settings", "secret", "audit"));
+        tasks.put("Environments and applications", List.of("environment", "application", "apply"));
+        tasks.put("Import and export", List.of("import", "import-env", "export", "follow", "commit", "mirror"));
+        tasks.put(
+                "Access and rules",
+                List.of("context", "login", "logout", "token", "group", "settings", "secret", "audit"));
         tasks.put("Operating Attune", List.of("server", "console", "cluster", "prune", "purge", "kv"));
         return tasks;
     }

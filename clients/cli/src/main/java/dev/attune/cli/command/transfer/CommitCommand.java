@@ -1,19 +1,30 @@
 package dev.attune.cli.command.transfer;
 
-import dev.attune.cli.api.ApiRequest;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.FileApi;
+import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.repository.GitBranch;
 import dev.attune.cli.repository.GitBranch.Commit;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,10 +33,12 @@ import picocli.CommandLine.Option;
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Make the current files of an environment the files of a branch of a git repository.",
-            "Secret values stay encrypted. Nothing is committed when the branch has these files already."
+            "Commit the current files of an environment to a git branch.",
+            "Secret values stay encrypted. Files that were deleted in the environment are removed, and all other files of the branch stay."
         })
 public final class CommitCommand implements Callable<Integer> {
+    private static final String SETTINGS = "attune.json";
+
     private final CommandContext context;
 
     @Mixin
@@ -37,22 +50,43 @@ public final class CommitCommand implements Callable<Integer> {
             description = "The commit's message.")
     String message = "";
 
+    @Option(
+            names = "--author",
+            paramLabel = "PERSON",
+            description =
+                    "The commit's author, as in git commit --author (default: GIT_AUTHOR_NAME and GIT_AUTHOR_EMAIL, or Attune).")
+    @Nullable String author;
+
     public CommitCommand(CommandContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() throws IOException {
+        ApiClient client = context.client();
+        ImportedEnvironment exported = ExportDownload.read(client, git.environment, "");
+        Map<Coordinate, byte[]> files = exported.files();
+        if (files.isEmpty())
+            throw new AttuneException(
+                    ErrorCode.NOT_FOUND,
+                    "Environment " + git.environment
+                            + " does not exist, or has no files that you may read. Nothing was committed.");
         try (GitBranch branch = git.open(context)) {
-            Map<String, byte[]> files = files();
-            try {
-                branch.fetch();
-            } catch (IOException e) {
-                // A branch that is not there yet is begun; whatever else is wrong shows when it is written.
-                context.terminal().say(String.valueOf(e.getMessage()));
-            }
+            Commit parent = branch.fetch().orElse(null);
+            List<String> present =
+                    parent == null ? List.of() : branch.tree(parent).list(git.prefix());
+            Map<String, byte[]> contents = new TreeMap<>();
+            files.forEach((file, content) -> contents.put(git.prefix() + PlannedFile.pathOf(file), content));
+            Map<String, ObjectNode> settings = Objects.requireNonNull(exported.settings());
+            if (!settings.isEmpty() || present.contains(SETTINGS))
+                contents.put(git.prefix() + SETTINGS, writeSettings(settings));
+            Set<String> removed = present.stream()
+                    .filter(path -> !contents.containsKey(git.prefix() + path) && wasDeleted(client, path))
+                    .map(path -> git.prefix() + path)
+                    .collect(Collectors.toSet());
             String why = message.isEmpty() ? "Environment " + git.environment + " as released" : message;
-            Optional<Commit> made = branch.replace(files, why);
+            Optional<Commit> made =
+                    branch.commit(parent, contents, removed, author == null ? defaultAuthor() : author, why);
             context.answer(
                     CliJson.object()
                             .put("commit", made.map(Commit::id).orElse(""))
@@ -63,14 +97,35 @@ public final class CommitCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Map<String, byte[]> files() throws IOException {
-        String path = "/api/v1/envs/" + ApiRequest.encode(git.environment) + "/export";
-        HttpResponse<InputStream> answer = context.client().send(ApiRequest.getBytes(path).stream());
-        Map<String, byte[]> files = new TreeMap<>();
-        try (ZipInputStream zip = new ZipInputStream(answer.body())) {
-            for (ZipEntry each = zip.getNextEntry(); each != null; each = zip.getNextEntry())
-                if (!each.isDirectory()) files.put(each.getName(), zip.readAllBytes());
+    private String defaultAuthor() {
+        Map<String, String> variables = context.environment();
+        return variables.getOrDefault("GIT_AUTHOR_NAME", "Attune") + " <"
+                + variables.getOrDefault("GIT_AUTHOR_EMAIL", "attune@localhost") + ">";
+    }
+
+    private byte[] writeSettings(Map<String, ObjectNode> settings) {
+        ObjectNode json = CliJson.object().put("environment", git.environment);
+        ArrayNode files = json.putArray("files");
+        new TreeMap<>(settings).forEach((name, own) -> {
+            String[] parts = name.split("/", 2);
+            files.addObject().put("application", parts[0]).put("file", parts[1]).setAll(own);
+        });
+        return (CliJson.pretty(json) + "\n").getBytes(UTF_8);
+    }
+
+    /** Returns whether a path that is not in the export has a history in the environment. */
+    private boolean wasDeleted(ApiClient client, String path) {
+        String[] parts = path.split("/", 3);
+        if (parts.length < 3) return false;
+        try {
+            new FileApi(client).history(new Coordinate(git.environment, parts[0], parts[1], parts[2]), 1);
+            return true;
+        } catch (IllegalArgumentException e) {
+            // No file can have this name.
+            return false;
+        } catch (AttuneException e) {
+            if (e.code() == ErrorCode.NOT_FOUND) return false;
+            throw e;
         }
-        return files;
     }
 }

@@ -66,6 +66,10 @@ public final class ExportCommand implements Callable<Integer> {
                     : SourceSystem.ATTUNE
                             .read(ImportOptions.of(environment), part)
                             .skipped();
+            if (files.equals("0"))
+                context.terminal()
+                        .say("warning: " + environment + (application == null ? "" : "/" + application)
+                                + " does not exist, or has no files that you may read");
             // A zip that is there is whole.
             Files.move(part, file);
             ObjectNode json = CliJson.object()
@@ -77,7 +81,7 @@ public final class ExportCommand implements Callable<Integer> {
             context.answer(
                     json,
                     () -> "wrote " + files + " files, " + bytes + " bytes to " + target + "\n"
-                            + EnvironmentImport.text("Not exported:", skipped));
+                            + PlanText.listSkipped("Not exported:", skipped));
         } finally {
             Files.deleteIfExists(part);
         }

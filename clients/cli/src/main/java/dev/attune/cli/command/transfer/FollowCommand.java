@@ -1,38 +1,35 @@
 package dev.attune.cli.command.transfer;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.attune.cli.apply.ApplyPlan;
+import dev.attune.cli.apply.ApplyPlanner;
+import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.support.CommandContext;
-import dev.attune.cli.command.support.Durations;
-import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.command.support.FileAddress;
+import dev.attune.cli.migration.SourceFiles;
 import dev.attune.cli.repository.GitBranch;
 import dev.attune.cli.repository.GitBranch.Commit;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
-import dev.attune.model.config.Coordinate;
+import dev.attune.cli.repository.GitRemote;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Has an environment follow a branch. */
+/** The {@code follow} command. */
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Keep an environment like a branch of a git repository.",
-            "Each commit is released with its message and author. Files that a commit removes are deleted. One whose files"
-                    + " are refused is passed over, and the reason is printed."
+            "Keep an environment in sync with a git branch.",
+            "Applies the newest commit with its message and author, and deletes the files that were removed from the branch. A commit with an invalid file changes nothing."
         })
 public final class FollowCommand implements Callable<Integer> {
     private static final int MESSAGE_LENGTH_MAX = 500;
 
     private final CommandContext context;
+    private String appliedCommit = "";
 
     @Mixin
     GitOptions git = new GitOptions();
@@ -43,17 +40,22 @@ public final class FollowCommand implements Callable<Integer> {
     @Option(
             names = "--every",
             paramLabel = "TIME",
-            description = "How often to look, as in 30s or 5m (default: ${DEFAULT-VALUE}).")
+            description = "How often to poll, as in 30s or 5m (default: ${DEFAULT-VALUE}).")
     String every = "30s";
 
     @Option(
             names = "--webhook",
             paramLabel = "HOST:PORT",
-            description = "Also look whenever somebody posts anything to this address.")
+            description = "Also poll whenever this address receives a request.")
     @Nullable String webhook;
 
-    @Option(names = "--once", description = "Take in what is there, and end.")
+    @Option(names = "--once", description = "Apply the newest commit and exit; with code 0 only if it is released.")
     boolean once;
+
+    @Option(
+            names = "--self-heal",
+            description = "Undo manual changes at once. Otherwise they are reported, and undone by the next commit.")
+    boolean selfHeal;
 
     public FollowCommand(CommandContext context) {
         this.context = context;
@@ -61,36 +63,28 @@ public final class FollowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        long seconds = Durations.seconds("--every", every);
-        Semaphore called = new Semaphore(0);
-        HttpServer server = webhook == null ? null : listen(webhook, called);
+        SourceClient client = source.connect(
+                context,
+                git.environment,
+                GitRemote.identify(git.address) + " " + git.branch + " "
+                        + git.prefix().replace('/', ' '));
+        SyncLoop loop = new SyncLoop(context, client);
+        HttpServer server = webhook == null ? null : listen(webhook, loop);
         try (GitBranch branch = git.open(context)) {
-            while (true) {
-                try {
-                    branch.fetch();
-                    for (Commit each : branch.news()) take(branch, each);
-                } catch (IOException | AttuneException e) {
-                    if (once) throw e;
-                    context.terminal().say(e.getMessage() + " Trying again in " + every + ".");
-                }
-                if (once) return 0;
-                called.tryAcquire(seconds, TimeUnit.SECONDS);
-                called.drainPermits();
-            }
+            return loop.run(once, every, () -> sync(branch, loop));
         } finally {
             if (server != null) server.stop(0);
         }
     }
 
-    private static HttpServer listen(String address, Semaphore called) throws IOException {
+    private static HttpServer listen(String address, SyncLoop loop) throws IOException {
         int colon = address.lastIndexOf(':');
         if (colon < 1 || !address.substring(colon + 1).matches("[0-9]{1,5}"))
             throw new IllegalArgumentException("--webhook: " + address + " (expected: HOST:PORT)");
         HttpServer server = HttpServer.create(
                 new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))), 0);
         server.createContext("/", exchange -> {
-            // Whatever was sent says no more than that it is time to look.
-            called.release();
+            loop.wakeUp();
             exchange.sendResponseHeaders(202, -1);
             exchange.close();
         });
@@ -98,35 +92,29 @@ public final class FollowCommand implements Callable<Integer> {
         return server;
     }
 
-    private void take(GitBranch branch, Commit commit) throws IOException, InterruptedException {
-        String firstLine = commit.message().lines().findFirst().orElse("");
-        String why = firstLine + "\n\n" + commit.author() + ", commit " + commit.id();
-        try {
-            FollowedImport following = new FollowedImport(context, git.environment, source);
-            ImportedEnvironment now = following.read(folder -> branch.write(commit, folder));
-            context.terminal().say(commit.id().substring(0, 10) + " " + firstLine);
-            following.take(now, before(branch, following), cut(why));
-        } catch (AttuneException | IllegalArgumentException e) {
-            // It would be refused again; a later commit may put it right.
-            if (e instanceof AttuneException known && !isRefusal(known.code())) throw e;
-            context.terminal().say("commit " + commit.id() + " is passed over: " + e.getMessage());
+    private int sync(GitBranch branch, SyncLoop loop) throws IOException, InterruptedException {
+        Commit commit = branch.fetch().orElseThrow(() -> new IOException("the repository has no branch " + git.branch));
+        String name = "commit " + commit.id().substring(0, 10);
+        SourceFiles files = SourceFiles.named(git.path.isEmpty() ? name : git.path + " of " + name);
+        branch.tree(commit).copy(git.prefix(), files);
+        ApplyPlan plan =
+                loop.plan(source.form.read(source.options(git.environment), files), ApplyPlanner.PruneRule.ALWAYS);
+        plan.requireValid(git.environment, name + " was not applied");
+        if (commit.id().equals(appliedCommit) && !selfHeal) {
+            plan.files()
+                    .forEach(each -> loop.report(FileAddress.show(each.file()) + " differs from " + name
+                            + ". The next commit, or --self-heal, undoes that."));
+            return plan.hasDrift() ? ApplyCommand.DRIFT : 0;
         }
-        branch.taken(commit);
+        String subject = truncate(commit.message().lines().findFirst().orElse(""));
+        if (plan.hasDrift()) loop.report(name + ": " + subject);
+        if (!loop.execute(plan, subject + "\n\n" + truncate(commit.author()) + ", commit " + commit.id()))
+            return ApplyCommand.DRIFT;
+        appliedCommit = commit.id();
+        return 0;
     }
 
-    private static boolean isRefusal(ErrorCode code) {
-        return code == ErrorCode.INVALID_ARGUMENT || code == ErrorCode.TOO_LARGE;
-    }
-
-    private static String cut(String message) {
-        return message.length() <= MESSAGE_LENGTH_MAX ? message : message.substring(0, MESSAGE_LENGTH_MAX);
-    }
-
-    /** The files of the commit before. */
-    private Collection<Coordinate> before(GitBranch branch, FollowedImport following)
-            throws IOException, InterruptedException {
-        Commit last = branch.last().orElse(null);
-        if (last == null) return List.of();
-        return following.read(folder -> branch.write(last, folder)).files().keySet();
+    private static String truncate(String text) {
+        return text.substring(0, Math.min(text.length(), MESSAGE_LENGTH_MAX));
     }
 }

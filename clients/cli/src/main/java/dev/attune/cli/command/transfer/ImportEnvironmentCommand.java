@@ -1,5 +1,10 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.cli.apply.ApplyPlan;
+import dev.attune.cli.apply.ApplyPlanner;
+import dev.attune.cli.apply.ApplyResult;
+import dev.attune.cli.apply.SourceClient;
+import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportedEnvironment;
 import java.io.IOException;
@@ -50,11 +55,22 @@ public final class ImportEnvironmentCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
-        ImportedEnvironment imported = form.form.read(
-                form.options(environment), context.workingDirectory().resolve(source));
-        String why = message.isEmpty() ? "Import from " + source.getFileName() : message;
-        new EnvironmentImport(context, environment, imported, why).run(dryRun, replaceSettings);
-        return 0;
+    public Integer call() throws IOException, InterruptedException {
+        Path path = context.workingDirectory().resolve(source);
+        ImportedEnvironment imported = form.form.read(form.options(environment), path);
+        SourceClient client = form.connect(context, environment, ImportSource.locate(path));
+        ApplyPlan plan =
+                new ApplyPlanner(client, imported, context.terminal()).plan(ApplyPlanner.PruneRule.NEVER, !dryRun);
+        ImportedRules rules = new ImportedRules(client, imported);
+        if (dryRun) ImportReport.print(context, client, plan, null, rules.describe(replaceSettings));
+        plan.requireValid(environment, "nothing was imported");
+        if (dryRun) return 0;
+        ApplyRollouts rollouts = new ApplyRollouts();
+        ApplyResult result = rollouts.createExecutor(context, client, plan)
+                .execute(plan, message.isEmpty() ? "Import from " + source.getFileName() : message, true);
+        if (result.isComplete()) rules.store(replaceSettings);
+        ImportReport.print(
+                context, client, plan, result, rules.describe(replaceSettings).filter(note -> result.isComplete()));
+        return rollouts.exitCode();
     }
 }

@@ -1,7 +1,12 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.cli.apply.SourceClient;
+import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportOptions;
 import dev.attune.cli.migration.SourceSystem;
+import dev.attune.cli.repository.GitRemote;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -49,6 +54,23 @@ final class ImportSource {
             paramLabel = "PATTERN",
             description = "Leave out files whose path matches, as in 'docs/**'. Repeatable.")
     List<String> excludes = new ArrayList<>();
+
+    @Option(
+            names = "--source",
+            paramLabel = "NAME",
+            description = "The name under which the server tracks these files (default: derived from their location).")
+    @Nullable String name;
+
+    /** Returns the routes of the source at a location. */
+    SourceClient connect(CommandContext context, String environment, String location) {
+        return new SourceClient(context.client(), environment, name == null ? SourceClient.nameFor(location) : name);
+    }
+
+    /** Returns the location of a folder or zip file. All checkouts of a git repository have the same location. */
+    static String locate(Path path) throws IOException {
+        Path real = path.toRealPath();
+        return GitRemote.identifyCheckout(real).orElse(real.toString().replace('\\', '/'));
+    }
 
     ImportOptions options(String environment) {
         return new ImportOptions(environment, part, profiles, applications, renames, excludes);

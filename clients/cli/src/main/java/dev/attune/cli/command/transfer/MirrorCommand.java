@@ -1,33 +1,38 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.command.support.CommandContext;
-import dev.attune.cli.command.support.Durations;
+import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceSystem;
 import dev.attune.cli.mirror.ApolloPortal;
+import dev.attune.cli.mirror.MirrorVerifier;
 import dev.attune.cli.mirror.NacosServer;
 import dev.attune.cli.mirror.SourceServer;
-import dev.attune.model.AttuneException;
-import dev.attune.model.config.Coordinate;
+import dev.attune.cli.output.CliJson;
 import dev.attune.model.text.UrlCredentials;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Has an environment follow a centre of another kind. */
+/** The {@code mirror} command. */
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Keep an environment like that of a running Nacos server or Apollo portal, until every program has moved.",
-            "Edit the files there, since what differs here is replaced."
+            "Keep an environment in sync with a running Nacos server or Apollo portal.",
+            "Make all edits on that server: the mirror overwrites edits in Attune."
         })
 public final class MirrorCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -35,7 +40,7 @@ public final class MirrorCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "ENV", description = "The environment that follows.")
     String environment = "";
 
-    @Parameters(index = "1", paramLabel = "ADDRESS", description = "The other centre, as in http://nacos:8848.")
+    @Parameters(index = "1", paramLabel = "ADDRESS", description = "The other server, as in http://nacos:8848.")
     String address = "";
 
     @Mixin
@@ -50,11 +55,30 @@ public final class MirrorCommand implements Callable<Integer> {
     @Option(
             names = "--every",
             paramLabel = "TIME",
-            description = "How often to look, as in 10s or 1m (default: ${DEFAULT-VALUE}).")
+            description = "How often to poll, as in 10s or 1m (default: ${DEFAULT-VALUE}).")
     String every = "10s";
 
-    @Option(names = "--once", description = "Take in what is there, and end.")
+    @Option(names = "--once", description = "Mirror once and exit; with code 0 only if every file is released.")
     boolean once;
+
+    @Option(
+            names = "--verify",
+            description =
+                    "Change nothing. Compare what both servers give each application, and exit with code 10 if it differs.")
+    boolean verify;
+
+    @Option(
+            names = "--public-owner",
+            paramLabel = "NAMESPACE=APP",
+            description = "Apollo: the app that owns a public namespace. Repeatable.")
+    Map<String, String> owners = new LinkedHashMap<>();
+
+    @Option(
+            names = "--config-service",
+            paramLabel = "URL",
+            description =
+                    "Apollo, with --verify: query this config service (default: derive its responses from the releases).")
+    @Nullable String configService;
 
     public MirrorCommand(CommandContext context) {
         this.context = context;
@@ -62,32 +86,72 @@ public final class MirrorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        long seconds = Durations.seconds("--every", every);
-        SourceServer centre = centre();
-        FollowedImport following = new FollowedImport(context, environment, source);
-        Set<Coordinate> before = Set.of();
-        while (true) {
-            try {
-                ImportedEnvironment now = following.read(centre::copyTo);
-                following.take(now, before, "From " + UrlCredentials.hideInAddress(address));
-                before = now.files().keySet();
-            } catch (IOException | AttuneException | IllegalArgumentException e) {
-                if (once) throw e;
-                context.terminal().say(e.getMessage() + " Trying again in " + every + ".");
-            }
-            if (once) return 0;
-            TimeUnit.SECONDS.sleep(seconds);
-        }
+        SourceServer server = connect();
+        if (verify) return verify(server);
+        String location = address.replaceFirst("^.*?://(.*@)?", "").replaceFirst("(/nacos)?/*$", "") + " " + part();
+        SyncLoop loop = new SyncLoop(context, source.connect(context, environment, location));
+        return loop.run(once, every, () -> sync(server, loop));
     }
 
-    private SourceServer centre() throws IOException {
+    private int sync(SourceServer server, SyncLoop loop) throws IOException, InterruptedException {
+        ImportedEnvironment imported = read(server);
+        ApplyPlan plan = loop.plan(
+                imported,
+                file -> server.isGone(file.origin())
+                        ? Optional.empty()
+                        : Optional.of("the other server still has " + file.origin()));
+        imported.refused().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.reason()));
+        plan.problems().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.problem()));
+        boolean released = loop.execute(plan, "From " + UrlCredentials.hideInAddress(address));
+        int invalid = imported.refused().size() + plan.problems().size();
+        if (once && invalid > 0)
+            throw new IllegalArgumentException("files that were not mirrored: " + invalid
+                    + ". Correct them on the other server, or use --rename or --exclude.");
+        return released ? 0 : ApplyCommand.DRIFT;
+    }
+
+    private ImportedEnvironment read(SourceServer server) throws IOException, InterruptedException {
+        return source.form.read(source.options(environment).withoutPart(), server.read());
+    }
+
+    private int verify(SourceServer server) throws IOException, InterruptedException {
+        ImportedEnvironment imported = read(server);
+        ApiClient client = context.client();
+        MirrorVerifier.Report report = new MirrorVerifier(
+                        client,
+                        environment,
+                        ExportDownload.read(client, environment, ""),
+                        source.renames,
+                        source.form == SourceSystem.APOLLO)
+                .verify(server.readAsClients(), imported);
+        context.answer(
+                CliJson.tree(report),
+                () -> report.differences().stream()
+                                .map(each -> each.path() + ": " + each.problem() + "\n")
+                                .collect(Collectors.joining())
+                        + "Compared " + report.compared() + " responses. Differences: "
+                        + report.differences().size() + ".");
+        return report.differences().isEmpty() ? 0 : ApplyCommand.DRIFT;
+    }
+
+    private String part() {
+        if (source.form == SourceSystem.APOLLO)
+            return Objects.requireNonNullElse(source.part, "PRO").toUpperCase(Locale.ROOT);
+        return Objects.requireNonNullElse(source.part, "public");
+    }
+
+    private SourceServer connect() throws IOException {
         String secret = credential == null
                 ? ""
-                : Files.readString(context.workingDirectory().resolve(credential))
+                : InputReader.text(
+                                InputReader.read(credential.toString(), context.terminal(), context.workingDirectory()),
+                                credential.toString())
                         .strip();
-        String part = source.part;
-        if (source.form == SourceSystem.NACOS) return new NacosServer(address, part == null ? "" : part, secret);
-        if (source.form == SourceSystem.APOLLO) return new ApolloPortal(address, part == null ? "PRO" : part, secret);
+        if (secret.chars().anyMatch(Character::isISOControl))
+            throw new IllegalArgumentException(
+                    "--credential-file: several lines or control characters (expected: one line)");
+        if (source.form == SourceSystem.NACOS) return new NacosServer(address, part(), secret);
+        if (source.form == SourceSystem.APOLLO) return new ApolloPortal(address, part(), secret, owners, configService);
         throw new IllegalArgumentException("--from: " + source.form + " (expected: nacos or apollo)");
     }
 }

@@ -1,0 +1,59 @@
+package dev.attune.cli.apply;
+
+import dev.attune.api.apply.FileProblem;
+import dev.attune.api.apply.SourceUpdate;
+import dev.attune.cli.migration.ImportedEnvironment;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What applying a source would do.
+ *
+ * @param changes the valid files, in the order of their release
+ * @param problems the files that cannot be released
+ * @param releasing the number of files whose desired content is in a rollout
+ * @param ownership the files that the source adopts and forgets, and the changes that it tracked before this run
+ */
+public record ApplyPlan(
+        ImportedEnvironment imported,
+        List<Step> changes,
+        List<FileProblem> problems,
+        int unchanged,
+        int releasing,
+        List<String> notes,
+        SourceUpdate ownership) {
+    private static final int PROBLEMS_SHOWN = 20;
+
+    /**
+     * One change.
+     *
+     * @param needs the files that must be released first
+     * @param rolloutPolicy the policy that demands a rollout; empty for none
+     */
+    public record Step(List<PlannedFile> files, Set<PlannedFile> needs, String rolloutPolicy) {}
+
+    public List<PlannedFile> files() {
+        return changes.stream().flatMap(each -> each.files.stream()).toList();
+    }
+
+    public boolean hasDrift() {
+        return !changes.isEmpty() || releasing > 0;
+    }
+
+    /** Throws if a file is invalid. The message starts with {@code consequence}. */
+    public void requireValid(String environment, String consequence) {
+        if (problems.isEmpty()) return;
+        throw new IllegalArgumentException(
+                consequence + ". Correct these files, or leave them out with --exclude:" + listProblems(environment));
+    }
+
+    /** Returns the first problems, each on a new line. */
+    public String listProblems(String environment) {
+        var text = new StringBuilder();
+        problems.stream()
+                .limit(PROBLEMS_SHOWN)
+                .forEach(each -> text.append("\n  " + environment + "/" + each.path() + ": " + each.problem()));
+        if (problems.size() > PROBLEMS_SHOWN) text.append("\n  … and " + (problems.size() - PROBLEMS_SHOWN) + " more");
+        return text.toString();
+    }
+}

@@ -1,0 +1,236 @@
+package dev.attune.cli.apply;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.apply.DesiredSettings;
+import dev.attune.api.apply.DriftRequest;
+import dev.attune.api.apply.DriftState;
+import dev.attune.api.apply.DryRunRequest;
+import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.apply.FileDrift;
+import dev.attune.api.apply.FileProblem;
+import dev.attune.api.apply.ManagedPath;
+import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.apply.ValidChange;
+import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.output.Progress;
+import dev.attune.cli.output.Terminal;
+import dev.attune.model.config.Coordinate;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes one plan: compares a source with its environment, and validates the differences. Changes nothing. */
+public final class ApplyPlanner {
+    private static final int CHANGES_PER_REQUEST = 10;
+    private static final ObjectMapper STRICT_JSON = new ObjectMapper();
+
+    private final SourceClient source;
+    private final ImportedEnvironment imported;
+    private final @Nullable String from;
+    private final Terminal terminal;
+    private final List<PlannedFile> differing = new ArrayList<>();
+    private final Set<FileProblem> problems = new LinkedHashSet<>();
+    private final Set<String> notes = new LinkedHashSet<>();
+    private final List<ManagedPath> adopt = new ArrayList<>();
+    private final List<String> forget = new ArrayList<>();
+    private int unchanged;
+    private int releasing;
+
+    /** Decides about a managed file that its source did not list. */
+    @FunctionalInterface
+    public interface PruneRule {
+        PruneRule ALWAYS = file -> Optional.empty();
+        PruneRule NEVER = file -> Optional.of("it is no longer in the source; attune apply --prune deletes it");
+
+        /** Returns why the file is kept; empty to delete it. */
+        Optional<String> findReasonToKeep(ManagedPath file) throws IOException, InterruptedException;
+    }
+
+    public ApplyPlanner(SourceClient source, ImportedEnvironment imported, Terminal terminal) {
+        this.source = source;
+        this.imported = imported;
+        this.terminal = terminal;
+        this.from = imported.from().isEmpty() ? null : imported.from();
+        notes.addAll(imported.notes());
+    }
+
+    /** Also deletes these files, whichever source manages them. Fails unless the given releases are current. */
+    public ApplyPlanner delete(Map<Coordinate, Long> releases) {
+        compare(releases.entrySet().stream()
+                        .map(each ->
+                                new DesiredFile(PlannedFile.pathOf(each.getKey()), null, null, each.getValue(), null))
+                        .toList())
+                .forEach(this::add);
+        return this;
+    }
+
+    /** @param release whether the plan is about to be carried out */
+    public ApplyPlan plan(PruneRule prune, boolean release) throws IOException, InterruptedException {
+        SourceState state = source.read();
+        Map<String, ManagedPath> absent = new LinkedHashMap<>();
+        state.files().forEach(each -> absent.put(each.path(), each));
+        for (PlannedFile each :
+                compare(imported.files().entrySet().stream().map(this::describe).toList())) {
+            ManagedPath managed = new ManagedPath(
+                    each.path(), Objects.requireNonNull(each.desired().origin()));
+            if (!managed.equals(absent.remove(each.path())) && each.drift().kind() == DriftState.SAME)
+                adopt.add(managed);
+            String other = each.drift().source();
+            if (!other.isEmpty() && !other.equals(source.name()))
+                notes.add("Files of source " + other + " move to source " + source.name()
+                        + ". If both are the same source, use --source " + other + ".");
+            add(each);
+        }
+        planDeletions(absent, prune);
+        if (imported.settings() == null) PublicFileInference.apply(differing, notes);
+        List<ApplyPlan.Step> steps = validate(release);
+        return new ApplyPlan(
+                imported,
+                steps,
+                List.copyOf(problems),
+                unchanged,
+                releasing,
+                List.copyOf(notes),
+                new SourceUpdate(adopt, forget, state.changes()));
+    }
+
+    private DesiredFile describe(Map.Entry<Coordinate, byte[]> file) {
+        String path = PlannedFile.pathOf(file.getKey());
+        ObjectNode settings = imported.settings() == null
+                ? null
+                : imported.settings().get(ImportedEnvironment.settingsKey(file.getKey()));
+        return new DesiredFile(
+                path,
+                imported.origins().getOrDefault(file.getKey(), path),
+                Base64.getEncoder().encodeToString(file.getValue()),
+                null,
+                settings == null ? null : readSettings(path, settings));
+    }
+
+    private static DesiredSettings readSettings(String path, ObjectNode settings) {
+        try {
+            return STRICT_JSON.treeToValue(settings, DesiredSettings.class);
+        } catch (JsonProcessingException e) {
+            String field = e instanceof JsonMappingException at && !at.getPath().isEmpty()
+                    ? at.getPath().get(0).getFieldName()
+                    : "a field";
+            throw new IllegalArgumentException(
+                    "settings of " + path + ": " + field
+                            + " is unknown or has the wrong type (expected: public, owner, tags, schema, format or environmentKeys)",
+                    e);
+        }
+    }
+
+    private static DesiredFile deletion(String path) {
+        return new DesiredFile(path, null, null, null, null);
+    }
+
+    private void planDeletions(Map<String, ManagedPath> absent, PruneRule prune)
+            throws IOException, InterruptedException {
+        differing.forEach(each -> absent.remove(each.path()));
+        for (PlannedFile each :
+                compare(absent.keySet().stream().map(ApplyPlanner::deletion).toList())) {
+            ManagedPath managed = Objects.requireNonNull(absent.get(each.path()));
+            if (each.drift().kind() == DriftState.SAME) {
+                forget.add(each.path());
+                continue;
+            }
+            Optional<String> reason = imported.leavesOut(managed.origin())
+                    ? Optional.of("the source has " + managed.origin() + ", which was not read")
+                    : prune.findReasonToKeep(managed);
+            reason.ifPresentOrElse(why -> notes.add(each.path() + " is kept: " + why + "."), () -> add(each));
+        }
+    }
+
+    private void add(PlannedFile file) {
+        FileDrift drift = file.drift();
+        if (drift.kind() == DriftState.REFUSED)
+            problems.add(new FileProblem(file.path(), String.valueOf(drift.problem())));
+        else if (drift.kind() == DriftState.RELEASING) releasing++;
+        else if (drift.kind() == DriftState.SAME && !drift.settingsChanged()) unchanged++;
+        else differing.add(file);
+    }
+
+    private List<PlannedFile> compare(List<DesiredFile> files) {
+        List<PlannedFile> compared = new ArrayList<>();
+        try (Progress progress = terminal.progress("comparing files", files.size())) {
+            for (List<DesiredFile> part :
+                    ReleaseOrder.split(files, DriftRequest.FILES_PER_REQUEST, PlannedFile::sizeOf)) {
+                Iterator<FileDrift> drifts =
+                        source.compare(new DriftRequest(from, part)).files().iterator();
+                for (DesiredFile each : part) {
+                    FileDrift drift = drifts.next();
+                    String[] names = each.path().split("/", 3);
+                    compared.add(new PlannedFile(
+                            new Coordinate(source.environment(), names[0], names[1], names[2]),
+                            new DesiredFile(each.path(), each.origin(), each.base64(), drift.base(), each.settings()),
+                            drift));
+                }
+                progress.at(compared.size());
+            }
+        }
+        return compared;
+    }
+
+    private List<ApplyPlan.Step> validate(boolean release) {
+        differing.sort(Comparator.comparing(PlannedFile::isDeletion));
+        ReleaseOrder order = new ReleaseOrder(differing);
+        List<ApplyPlan.Step> steps = new ArrayList<>();
+        Set<PlannedFile> earlier = new HashSet<>();
+        try (Progress progress = terminal.progress("validating files", differing.size())) {
+            for (List<List<PlannedFile>> part :
+                    ReleaseOrder.split(order.group(differing), CHANGES_PER_REQUEST, change -> change.stream()
+                            .mapToInt(each -> PlannedFile.sizeOf(each.desired()))
+                            .sum())) {
+                Map<String, PlannedFile> own = new LinkedHashMap<>();
+                part.forEach(change -> change.forEach(each -> own.put(each.path(), each)));
+                // The server retains nothing between requests, so each request repeats the earlier files that it needs.
+                Stream<List<PlannedFile>> needed = order.group(own.values()).stream()
+                        .map(change -> change.stream().filter(earlier::contains).toList())
+                        .filter(change -> !change.isEmpty());
+                DryRunResponse response = source.dryRun(new DryRunRequest(
+                        from,
+                        release,
+                        Stream.concat(needed, part.stream())
+                                .map(change -> change.stream()
+                                        .map(PlannedFile::desired)
+                                        .toList())
+                                .toList()));
+                problems.addAll(response.problems());
+                for (ValidChange change : response.changes()) {
+                    List<PlannedFile> files = change.paths().stream()
+                            .flatMap(path -> Stream.ofNullable(own.get(path)))
+                            .toList();
+                    if (!files.isEmpty())
+                        steps.add(new ApplyPlan.Step(
+                                files,
+                                files.stream()
+                                        .flatMap(each -> order.needs(each).stream())
+                                        .collect(Collectors.toSet()),
+                                change.rolloutPolicy()));
+                }
+                earlier.addAll(own.values());
+                progress.at(earlier.size());
+            }
+        }
+        return steps;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.attune.cli.apply;
+
+import dev.attune.api.apply.SourceChange;
+import dev.attune.config.change.ChangeState;
+import java.util.List;
+
+/**
+ * The result of carrying out a plan.
+ *
+ * @param changes one entry for each change of the plan
+ * @param withdrawn the IDs of earlier changes of the source that are no longer wanted
+ */
+public record ApplyResult(List<SourceChange> changes, List<String> withdrawn) {
+    /** A change that was not submitted, because it depends on a change that is not released. */
+    static final SourceChange DEFERRED = new SourceChange("", "DEFERRED", "", false);
+
+    public static boolean isReleased(SourceChange change) {
+        return change.state().equals(ChangeState.RELEASED.name());
+    }
+
+    public boolean isComplete() {
+        return changes.stream().allMatch(ApplyResult::isReleased);
+    }
+}

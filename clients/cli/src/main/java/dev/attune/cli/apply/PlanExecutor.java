@@ -1,0 +1,92 @@
+package dev.attune.cli.apply;
+
+import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.apply.SourceUpdate;
+import dev.attune.cli.output.Progress;
+import dev.attune.cli.output.Terminal;
+import dev.attune.model.AttuneException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Carries out plans. */
+public final class PlanExecutor {
+    private final SourceClient source;
+    private final Terminal terminal;
+    private final RolloutStarter rollouts;
+
+    /** Releases approved changes by rollouts. */
+    public interface RolloutStarter {
+        /** Returns whether every change needs a rollout, and not only those that a rollout policy covers. */
+        boolean isRequested();
+
+        /** Starts the rollout of a change, and returns the change's state afterwards. */
+        SourceChange start(SourceChange change) throws InterruptedException;
+    }
+
+    public PlanExecutor(SourceClient source, Terminal terminal, RolloutStarter rollouts) {
+        this.source = source;
+        this.terminal = terminal;
+        this.rollouts = rollouts;
+    }
+
+    /** @param retry whether to try a change again that was rejected or rolled back */
+    public ApplyResult execute(ApplyPlan plan, String message, boolean retry) throws InterruptedException {
+        String from = plan.imported().from().isEmpty() ? null : plan.imported().from();
+        List<SourceChange> changes = new ArrayList<>();
+        Set<PlannedFile> waiting = new HashSet<>();
+        // A rollout that has not committed may still fail, so no later change starts.
+        boolean blocked = plan.releasing() > 0;
+        int released = 0;
+        try (Progress progress =
+                terminal.progress("releasing files", plan.files().size())) {
+            for (ApplyPlan.Step step : plan.changes()) {
+                SourceChange change = ApplyResult.DEFERRED;
+                if (!blocked && Collections.disjoint(waiting, step.needs())) {
+                    boolean rollout =
+                            rollouts.isRequested() || !step.rolloutPolicy().isEmpty();
+                    change = source.submit(new SourceChangeRequest(
+                            from,
+                            message,
+                            !rollout,
+                            retry,
+                            step.files().stream().map(PlannedFile::desired).toList()));
+                    if (change.releasable()) change = rollouts.start(change);
+                    blocked = rollout && !ApplyResult.isReleased(change);
+                }
+                changes.add(change);
+                if (ApplyResult.isReleased(change)) released += step.files().size();
+                else waiting.addAll(step.files());
+                progress.at(released);
+            }
+        } catch (AttuneException e) {
+            throw new AttuneException(
+                    e.code(),
+                    e.getMessage() + "\n" + released + " of " + plan.files().size()
+                            + " files were released before this. Run the command again to continue.",
+                    e);
+        }
+        return new ApplyResult(changes, updateSource(plan, changes));
+    }
+
+    private List<String> updateSource(ApplyPlan plan, List<SourceChange> changes) {
+        SourceUpdate before = plan.ownership();
+        List<String> forget = new ArrayList<>(before.forget());
+        List<String> keep = new ArrayList<>(plan.releasing() > 0 ? before.keepChanges() : List.of());
+        for (int i = 0; i < changes.size(); i++) {
+            if (!ApplyResult.isReleased(changes.get(i))) keep.add(changes.get(i).id());
+            else
+                plan.changes().get(i).files().stream()
+                        .filter(PlannedFile::isDeletion)
+                        .forEach(each -> forget.add(each.path()));
+        }
+        if (changes.isEmpty()
+                && forget.isEmpty()
+                && before.adopt().isEmpty()
+                && before.keepChanges().isEmpty()) return List.of();
+        return source.update(new SourceUpdate(before.adopt(), forget, keep)).withdrawn();
+    }
+}

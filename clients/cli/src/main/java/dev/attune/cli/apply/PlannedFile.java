@@ -1,0 +1,58 @@
+package dev.attune.cli.apply;
+
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.apply.DriftState;
+import dev.attune.api.apply.FileDrift;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A file whose content or settings differ from its source. */
+public record PlannedFile(Coordinate file, DesiredFile desired, FileDrift drift) {
+    /** Returns {@code application/cluster/file}. */
+    public static String pathOf(Coordinate file) {
+        return file.application() + "/" + file.cluster() + "/" + file.file();
+    }
+
+    public String path() {
+        return desired.path();
+    }
+
+    public boolean isDeletion() {
+        return desired.base64() == null;
+    }
+
+    /** Returns {@code new}, {@code changed}, {@code deleted} or {@code settings}. */
+    public String action() {
+        return drift.kind() == DriftState.SAME
+                ? "settings"
+                : drift.kind().name().toLowerCase(Locale.ROOT);
+    }
+
+    String text() {
+        String base64 = desired.base64();
+        return base64 == null
+                ? ""
+                : TextFile.shown(Bytes.wrap(Base64.getDecoder().decode(base64)));
+    }
+
+    /** Returns the approximate size of a file in a request. */
+    static int sizeOf(DesiredFile file) {
+        return file.path().length()
+                + Objects.requireNonNullElse(file.base64(), "").length();
+    }
+
+    @Override
+    public int hashCode() {
+        return file.hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PlannedFile planned && file.equals(planned.file);
+    }
+}

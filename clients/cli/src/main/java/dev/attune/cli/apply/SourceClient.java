@@ -1,0 +1,87 @@
+package dev.attune.cli.apply;
+
+import dev.attune.api.apply.DriftRequest;
+import dev.attune.api.apply.DriftResponse;
+import dev.attune.api.apply.DryRunRequest;
+import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.apply.WithdrawnChanges;
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.api.ApiRequest;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Digests;
+import dev.attune.model.config.Names;
+
+/** The routes of one source. */
+public final class SourceClient {
+    private final ApiClient client;
+    private final String environment;
+    private final String name;
+    private final String path;
+
+    public SourceClient(ApiClient client, String environment, String name) {
+        this.client = client;
+        this.environment = Names.require("environment", environment);
+        this.name = Names.require("--source", name);
+        this.path = "/api/v1/envs/" + ApiRequest.encode(environment) + "/sources/" + ApiRequest.encode(name);
+    }
+
+    /** Returns a source name that is readable and unique for a location. */
+    public static String nameFor(String location) {
+        String last = location.substring(location.lastIndexOf('/') + 1)
+                .replaceAll("[^A-Za-z0-9_]+", "-")
+                .replaceAll("^-|-$", "");
+        return (last.isEmpty() ? "source" : last.substring(0, Math.min(last.length(), 40))) + "-"
+                + Digests.sha256(Bytes.utf8(location)).substring(0, 8);
+    }
+
+    public ApiClient client() {
+        return client;
+    }
+
+    public String environment() {
+        return environment;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public SourceState read() {
+        try {
+            return client.call(ApiRequest.get(path), SourceState.class).body();
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) throw e;
+            throw new AttuneException(
+                    e.code(),
+                    "The token may not read environment " + environment
+                            + ", or the node runs an earlier version than this command.",
+                    e);
+        }
+    }
+
+    DriftResponse compare(DriftRequest request) {
+        return client.call(ApiRequest.json("POST", path + "/compare", request), DriftResponse.class)
+                .body();
+    }
+
+    DryRunResponse dryRun(DryRunRequest request) {
+        return client.call(ApiRequest.json("POST", path + "/dry-run", request), DryRunResponse.class)
+                .body();
+    }
+
+    SourceChange submit(SourceChangeRequest request) {
+        return client.call(ApiRequest.json("POST", path + "/changes", request), SourceChange.class)
+                .body();
+    }
+
+    WithdrawnChanges update(SourceUpdate update) {
+        return client.call(ApiRequest.json("POST", path, update), WithdrawnChanges.class)
+                .body();
+    }
+}

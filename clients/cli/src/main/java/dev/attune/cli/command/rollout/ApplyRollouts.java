@@ -1,0 +1,67 @@
+package dev.attune.cli.command.rollout;
+
+import dev.attune.api.apply.SourceChange;
+import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.apply.ApplyPlan;
+import dev.attune.cli.apply.PlanExecutor;
+import dev.attune.cli.apply.SourceClient;
+import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.output.Terminal;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Mixin;
+
+/** The rollout options of {@code apply}. Without options, rollouts follow the rollout policy. */
+public final class ApplyRollouts {
+    @Mixin
+    RolloutOptions options = new RolloutOptions();
+
+    private int exitCode;
+
+    /** Returns the exit code of the last rollout that was awaited; 0 if there was none. */
+    public int exitCode() {
+        return exitCode;
+    }
+
+    /** Returns an executor for a plan. It waits for each rollout if the user asks for that, or if the plan has several changes. */
+    public PlanExecutor createExecutor(CommandContext context, SourceClient source, ApplyPlan plan) throws IOException {
+        StartRolloutRequest body = options.body(context, "", List.of());
+        return new PlanExecutor(source, context.terminal(), new PlanExecutor.RolloutStarter() {
+            @Override
+            public boolean isRequested() {
+                return options.given() || options.quorum != null;
+            }
+
+            @Override
+            public SourceChange start(SourceChange change) throws InterruptedException {
+                String path = "/api/v1/envs/" + ApiRequest.encode(source.environment()) + "/changes/" + change.id();
+                long number = source.client()
+                        .call(ApiRequest.json("POST", path + "/rollout", body), RolloutInfo.class)
+                        .body()
+                        .number();
+                if (options.wait || plan.changes().size() > 1)
+                    exitCode = new RolloutView(
+                                    onStandardError(context),
+                                    RolloutCommands.path(source.environment(), "/" + number),
+                                    false)
+                            .follow(source.client());
+                ChangeInfo after = source.client().get(path, ChangeInfo.class).body();
+                return new SourceChange(after.id(), after.state(), Objects.requireNonNullElse(after.note(), ""), false);
+            }
+        });
+    }
+
+    /** Standard output is reserved for the result of the whole command. */
+    private static CommandContext onStandardError(CommandContext context) {
+        Terminal own = context.terminal();
+        return new CommandContext(
+                context.options(),
+                new Terminal(own.in(), own.err(), own.err(), own.interactive()),
+                context.environment(),
+                context.workingDirectory());
+    }
+}

@@ -1,0 +1,197 @@
+package dev.attune.cli.command.transfer;
+
+import dev.attune.api.catalog.CatalogInfo;
+import dev.attune.api.catalog.CatalogRequest;
+import dev.attune.api.catalog.CatalogSettings;
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.output.ApiResponse;
+import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.Table;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code environment} and {@code application} commands. */
+public final class CatalogCommands {
+    private CatalogCommands() {}
+
+    public static CommandLine createForEnvironments(CommandContext context) {
+        return create(context, "environment", false).addSubcommand("strict", new Strict(context));
+    }
+
+    public static CommandLine createForApplications(CommandContext context) {
+        return create(context, "application", true);
+    }
+
+    private static CommandLine create(CommandContext context, String kind, boolean isApplication) {
+        CommandLine group = CommandGroup.create(kind, "Create, describe, rename and delete " + kind + "s.");
+        add(group, "create", new Put(context, isApplication, true), "Create an " + kind + " without files.");
+        add(
+                group,
+                "describe",
+                new Put(context, isApplication, false),
+                "Show an " + kind + ", or change its description with options.");
+        add(
+                group,
+                "rename",
+                new Rename(context, isApplication),
+                "Move the files and settings of an " + kind + " to a new name.");
+        add(group, "delete", new Delete(context, isApplication), "Delete an " + kind + ". Its history is retained.");
+        return group;
+    }
+
+    private static void add(CommandLine group, String name, NamedCommand command, String description) {
+        CommandLine line = new CommandLine(command);
+        var spec = line.getCommandSpec();
+        spec.usageMessage().description(description);
+        if (command.isApplication && command instanceof Put) spec.remove(spec.findOption("--strict"));
+        group.addSubcommand(name, line);
+    }
+
+    @Command(mixinStandardHelpOptions = true)
+    abstract static class NamedCommand implements Callable<Integer> {
+        final CommandContext context;
+        final boolean isApplication;
+
+        @Parameters(
+                index = "0",
+                paramLabel = "ENV[/APP]",
+                description = "The environment as ENV, or the application as ENV/APP.")
+        String address = "";
+
+        NamedCommand(CommandContext context, boolean isApplication) {
+            this.context = context;
+            this.isApplication = isApplication;
+        }
+
+        CatalogName name() {
+            return CatalogName.parse(address, isApplication);
+        }
+
+        int report(boolean done, String message) {
+            context.answer(
+                    CliJson.object().put("done", done),
+                    () -> done ? message : "Run this command again once the changes are approved or released.");
+            return done ? 0 : ApplyCommand.DRIFT;
+        }
+    }
+
+    static final class Put extends NamedCommand {
+        private final boolean creates;
+
+        @Option(names = "--description", paramLabel = "TEXT", description = "What it is for.")
+        @Nullable String description;
+
+        @Option(names = "--owner", paramLabel = "NAME", description = "The responsible person or team.")
+        @Nullable String owner;
+
+        @Option(
+                names = "--strict",
+                arity = "0..1",
+                fallbackValue = "true",
+                paramLabel = "true|false",
+                description = "Whether an application must be created before its first release.")
+        @Nullable Boolean strict;
+
+        Put(CommandContext context, boolean isApplication, boolean creates) {
+            super(context, isApplication);
+            this.creates = creates;
+        }
+
+        @Override
+        public Integer call() {
+            ApiClient client = context.client();
+            if (creates && name().find(client).isPresent())
+                throw new AttuneException(ErrorCode.ALREADY_EXISTS, name() + " already exists.");
+            ApiResponse<CatalogInfo> response = creates ? null : client.get(name().path(), CatalogInfo.class);
+            if (response == null || description != null || owner != null || strict != null)
+                response = client.call(
+                        ApiRequest.json("PUT", name().path(), new CatalogRequest(description, owner, strict)),
+                        CatalogInfo.class);
+            context.answer(
+                    response,
+                    info -> context.show(Table.of("NAME", "FILES", "OWNER", "DESCRIPTION")
+                                    .row(info.name(), info.files(), info.owner(), info.description()))
+                            + (info.strict() ? "An application must be created before its first release." : ""));
+            return 0;
+        }
+    }
+
+    static final class Rename extends NamedCommand {
+        @Parameters(index = "1", paramLabel = "NAME", description = "The new name.")
+        String target = "";
+
+        @Option(names = "--force", description = "Continue although instances use the old name.")
+        boolean force;
+
+        Rename(CommandContext context, boolean isApplication) {
+            super(context, isApplication);
+        }
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            String prefix = isApplication ? name().environment() + "/" : "";
+            CatalogName to = CatalogName.parse(target.startsWith(prefix) ? target : prefix + target, isApplication);
+            return report(
+                    new CatalogMover(context, name()).rename(to, force),
+                    "renamed " + name() + " to " + to
+                            + "\nThe history, grants, notification channels, metric settings and tuning state stay with the old name.");
+        }
+    }
+
+    static final class Delete extends NamedCommand {
+        @Option(names = "--with-files", description = "Delete its files too. Without this, it must have none.")
+        boolean withFiles;
+
+        @Option(names = "--force", description = "Continue although instances use the files.")
+        boolean force;
+
+        Delete(CommandContext context, boolean isApplication) {
+            super(context, isApplication);
+        }
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return report(new CatalogMover(context, name()).delete(withFiles, force), "deleted " + name());
+        }
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Show or set whether an environment must be created before its first release.")
+    static final class Strict implements Runnable {
+        private static final String PATH = "/api/v1/catalog/settings";
+
+        private final CommandContext context;
+
+        @Parameters(arity = "0..1", paramLabel = "true|false", description = "The new value.")
+        @Nullable Boolean strict;
+
+        Strict(CommandContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public void run() {
+            context.answer(
+                    context.client()
+                            .call(
+                                    strict == null
+                                            ? ApiRequest.get(PATH)
+                                            : ApiRequest.json("PUT", PATH, new CatalogSettings(strict)),
+                                    CatalogSettings.class),
+                    settings -> settings.strict()
+                            ? "An environment must be created before its first release."
+                            : "A release creates its environment.");
+        }
+    }
+}

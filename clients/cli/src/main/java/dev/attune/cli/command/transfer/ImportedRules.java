@@ -1,0 +1,47 @@
+package dev.attune.cli.command.transfer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.settings.EnvironmentSettingsResponse;
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.apply.SourceClient;
+import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.output.CliJson;
+import java.util.Optional;
+
+/** The environment settings that come with an import. They are stored last, because they may forbid the import's releases. */
+final class ImportedRules {
+    private final ApiClient client;
+    private final String path;
+    private final JsonNode wanted;
+    private final JsonNode present;
+
+    ImportedRules(SourceClient source, ImportedEnvironment imported) {
+        this.client = source.client();
+        this.path = "/api/v1/envs/" + ApiRequest.encode(source.environment()) + "/settings";
+        this.wanted = imported.rules() == null ? CliJson.object() : imported.rules();
+        this.present = wanted.isEmpty() ? wanted : client.get(path);
+    }
+
+    boolean differ() {
+        return wanted.properties().stream().anyMatch(each -> !each.getValue().equals(present.get(each.getKey())));
+    }
+
+    Optional<String> describe(boolean replace) {
+        if (!differ()) return Optional.empty();
+        return Optional.of((isStored(replace)
+                        ? "Settings of the environment: "
+                        : "The environment keeps its own settings (approvals, freezes, retention). To import those of the export, use --replace-settings: ")
+                + CliJson.line(wanted));
+    }
+
+    /** Stores the settings if the environment has none, or if {@code replace} is set. */
+    void store(boolean replace) {
+        if (differ() && isStored(replace)) client.call(ApiRequest.json("PUT", path, wanted));
+    }
+
+    private boolean isStored(boolean replace) {
+        EnvironmentSettingsResponse own = CliJson.read(present, EnvironmentSettingsResponse.class);
+        return replace || (own.approvals() == 0 && own.freezes().isEmpty() && own.keepReleases() == 0);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.attune.cli.command.transfer;
+
+import dev.attune.api.apply.DriftState;
+import dev.attune.api.apply.FileDrift;
+import dev.attune.api.apply.SourceChange;
+import dev.attune.cli.apply.ApplyPlan;
+import dev.attune.cli.apply.ApplyResult;
+import dev.attune.cli.apply.PlannedFile;
+import dev.attune.cli.command.support.FileAddress;
+import dev.attune.cli.command.support.UnifiedDiff;
+import dev.attune.cli.migration.SkippedFile;
+import dev.attune.cli.output.CliJson;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Formats plans and their results for people. */
+final class PlanText {
+    private PlanText() {}
+
+    /** Returns the files with their diffs, the remarks and a summary. */
+    static String describe(ApplyPlan plan, boolean diffs) {
+        var text = new StringBuilder();
+        for (PlannedFile each : plan.files()) {
+            text.append(describe(each)).append('\n');
+            if (each.drift().settingsChanged()) text.append("  settings: " + settings(each) + "\n");
+            if (diffs)
+                diff(each)
+                        .lines()
+                        .forEach(line -> text.append("  ").append(line).append('\n'));
+        }
+        text.append(listSkipped("Left out:", plan.imported().skipped()));
+        plan.notes().forEach(note -> text.append(note).append('\n'));
+        if (plan.changes().size() > 1)
+            text.append("The files need " + plan.changes().size()
+                    + " changes. Each change is atomic, but the series is not.\n");
+        plan.changes().stream()
+                .map(ApplyPlan.Step::rolloutPolicy)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .forEach(name -> text.append("Rollout policy " + name + " applies, unless --strategy overrides it.\n"));
+        Map<String, Long> counts = plan.files().stream()
+                .collect(Collectors.groupingBy(PlannedFile::action, LinkedHashMap::new, Collectors.counting()));
+        if (plan.releasing() > 0) counts.put("in a rollout", (long) plan.releasing());
+        if (!plan.problems().isEmpty())
+            counts.put("invalid", (long) plan.problems().size());
+        text.append(counts.isEmpty() ? "No changes: " : "Plan: ");
+        counts.forEach((action, count) -> text.append(count + " " + action + ", "));
+        return text.append(plan.unchanged() + " unchanged.").toString();
+    }
+
+    static String describe(PlannedFile file) {
+        return file.action() + " " + FileAddress.show(file.file());
+    }
+
+    static String settings(PlannedFile file) {
+        return CliJson.line(CliJson.tree(Objects.requireNonNull(file.desired().settings())));
+    }
+
+    /** Returns the hunks of a unified diff, or why there are none. */
+    static String diff(PlannedFile file) {
+        FileDrift drift = file.drift();
+        if (drift.kind() == DriftState.SAME) return "";
+        if (drift.before() == null || drift.after() == null) return "(binary, or too large to show)\n";
+        String diff = UnifiedDiff.of("", drift.before(), "", drift.after());
+        if (!diff.isEmpty()) return diff.split("\n", 3)[2];
+        return drift.kind() == DriftState.CHANGED
+                ? "(only the encoding, the format or the order of secrets differs)\n"
+                : "";
+    }
+
+    /** Returns one line for each change that is not released, and a line for those that are. */
+    static List<String> describe(ApplyResult result, String environment) {
+        Set<String> lines = new LinkedHashSet<>();
+        result.withdrawn().forEach(id -> lines.add("Withdrew change " + id + ", which is obsolete."));
+        List<String> released = result.changes().stream()
+                .filter(ApplyResult::isReleased)
+                .map(SourceChange::id)
+                .filter(id -> !id.isEmpty())
+                .toList();
+        if (!released.isEmpty())
+            lines.add(
+                    released.size() == 1
+                            ? "Released as change " + released.get(0) + "."
+                            : "Released " + released.size() + " changes.");
+        for (SourceChange each : result.changes()) {
+            String change = "Change " + each.id();
+            switch (each.state()) {
+                case "RELEASED" -> {
+                    if (each.id().isEmpty()) lines.add("Stored the settings.");
+                }
+                case "REVIEW" ->
+                    lines.add(change + " waits for approval: attune change approve " + environment + " " + each.id());
+                case "RELEASING" -> lines.add(change + " is being " + each.note() + ".");
+                case "DEFERRED" ->
+                    lines.add("Some files wait for an earlier change. Run the command again once that is released.");
+                default ->
+                    lines.add(change + " is " + each.state().toLowerCase(Locale.ROOT) + " and not released"
+                            + (each.note().isEmpty() ? "." : ": " + each.note()));
+            }
+        }
+        return List.copyOf(lines);
+    }
+
+    /** Returns the skipped files with their reasons below a heading; empty if there are none. */
+    static String listSkipped(String heading, List<SkippedFile> skipped) {
+        if (skipped.isEmpty()) return "";
+        return skipped.stream()
+                .sorted(Comparator.comparing(SkippedFile::reason))
+                .map(each -> "  " + each.path() + ": " + each.reason() + "\n")
+                .collect(Collectors.joining("", "\n" + heading + "\n", ""));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.attune.cli.repository;
+
+import dev.attune.model.text.UrlCredentials;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.eclipse.jgit.transport.CredentialsProvider;
+import org.eclipse.jgit.transport.NetRC;
+import org.eclipse.jgit.transport.URIish;
+import org.eclipse.jgit.transport.UsernamePasswordCredentialsProvider;
+import org.jspecify.annotations.Nullable;
+
+/** The address of a git repository, and the credentials for it. */
+public final class GitRemote {
+    private final String address;
+    private final URIish uri;
+    private final Path home;
+
+    /** @param home the folder that may contain {@code .netrc} */
+    public GitRemote(String address, Path home) {
+        this.address = address;
+        this.uri = parse(address);
+        this.home = home;
+    }
+
+    private static URIish parse(String address) {
+        try {
+            return new URIish(address);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(
+                    UrlCredentials.hideInAddress(address) + ": not the address of a git repository", e);
+        }
+    }
+
+    String address() {
+        return address;
+    }
+
+    /** Returns the host and path of an address, which are the same for HTTPS and SSH and for any credentials. */
+    public static String identify(String address) {
+        URIish uri = parse(address);
+        return Objects.toString(uri.getHost(), "") + "/"
+                + Objects.toString(uri.getPath(), "").replaceAll("^/+|/?(\\.git)?/*$", "");
+    }
+
+    /** Returns the origin of the checkout that contains a folder, followed by the folder's path in it. */
+    public static Optional<String> identifyCheckout(Path folder) throws IOException {
+        Path root = folder;
+        while (root != null && !Files.exists(root.resolve(".git"))) root = root.getParent();
+        if (root == null) return Optional.empty();
+        String path = root.equals(folder)
+                ? ""
+                : "/" + root.relativize(folder).toString().replace('\\', '/');
+        try (Repository repository =
+                new FileRepositoryBuilder().setWorkTree(root.toFile()).build()) {
+            return Optional.ofNullable(repository.getConfig().getString("remote", "origin", "url"))
+                    .map(origin -> identify(origin) + path);
+        }
+    }
+
+    @Nullable CredentialsProvider credentials() {
+        if (uri.getPass() != null) return new UsernamePasswordCredentialsProvider(uri.getUser(), uri.getPass());
+        if (uri.getHost() == null) return null;
+        Path file = home.resolve(".netrc");
+        NetRC.NetRCEntry entry = (Files.exists(file) ? new NetRC(file.toFile()) : new NetRC()).getEntry(uri.getHost());
+        if (entry != null) return new UsernamePasswordCredentialsProvider(entry.login, entry.password);
+        return uri.getUser() == null ? null : new UsernamePasswordCredentialsProvider(uri.getUser(), "");
+    }
+
+    /** Returns a failure without credentials that says how this kind of address is authenticated. */
+    IOException explain(String what, Exception cause) {
+        String scheme = Objects.toString(uri.getScheme(), "ssh");
+        String hint = "";
+        if (scheme.startsWith("http"))
+            hint = " (credentials come from the address or " + home.resolve(".netrc")
+                    + "; credential helpers are not used)";
+        else if (scheme.contains("ssh") && uri.getHost() != null)
+            hint = " (SSH needs GIT_SSH=ssh, or GIT_SSH with a wrapper script; GIT_SSH_COMMAND is not read)";
+        return new IOException(UrlCredentials.hide(what + ": " + cause.getMessage()) + hint, cause);
+    }
+}

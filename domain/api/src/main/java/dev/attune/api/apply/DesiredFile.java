@@ -1,0 +1,29 @@
+package dev.attune.api.apply;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file as its source has it.
+ *
+ * @param origin its path in the source
+ * @param base64 its content; null to delete the file
+ * @param base the release that must be current, 0 for none; null for any
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record DesiredFile(
+        String path,
+        @Nullable String origin,
+        @Nullable String base64,
+        @Nullable Long base,
+        @Nullable DesiredSettings settings) {
+    public DesiredFile {
+        Objects.requireNonNull(path, "path");
+    }
+
+    @Override
+    public String toString() {
+        return path;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.attune.api.apply;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The settings that a source gives a file. A null field keeps its stored value. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record DesiredSettings(
+        @JsonProperty("public") @Nullable Boolean shared,
+        @Nullable String owner,
+        @Nullable List<String> tags,
+        @Nullable String schema,
+        @Nullable String format,
+        @Nullable List<String> environmentKeys) {}

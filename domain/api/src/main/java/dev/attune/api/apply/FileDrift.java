@@ -1,0 +1,28 @@
+package dev.attune.api.apply;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The difference between a desired file and the current release.
+ *
+ * @param base the current release; 0 for none
+ * @param source the source that manages the file; empty for none
+ * @param before the current content with masked secrets; null if it is unchanged, binary or too large for the response
+ * @param after the desired content, likewise
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record FileDrift(
+        String path,
+        @JsonPropertyDescription("SAME, NEW, CHANGED, DELETED, RELEASING or REFUSED.") String state,
+        long base,
+        boolean settingsChanged,
+        String source,
+        @Nullable String before,
+        @Nullable String after,
+        @Nullable String problem) {
+    public DriftState kind() {
+        return DriftState.valueOf(state);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.attune.centre.apply;
+
+import dev.attune.access.Principal;
+import dev.attune.centre.secrets.Secrets;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes unchanged secrets, although each encryption gives another ciphertext. A match confirms a guess, so a stored secret is
+ * compared only if the caller may read it or supplied it.
+ */
+final class SecretMatcher {
+    private final Secrets secrets;
+    private final Coordinate file;
+    private final Principal caller;
+    private final Set<String> supplied;
+    private final Set<String> givenEncrypted;
+
+    /** @param given the content as the caller sent it */
+    SecretMatcher(Secrets secrets, Coordinate file, Principal caller, ManagedFile managed, Bytes given) {
+        this.secrets = secrets;
+        this.file = file;
+        this.caller = caller;
+        this.supplied = managed.author().equals(caller.name()) ? Set.copyOf(managed.secrets()) : Set.of();
+        this.givenEncrypted = Set.copyOf(ciphertexts(given));
+    }
+
+    private static List<String> ciphertexts(Bytes content) {
+        return Secrets.tokens(TextFile.shown(content));
+    }
+
+    /** Returns the content with the ciphertexts of a stored content wherever the plaintexts are equal. */
+    Bytes reuse(Bytes content, Bytes stored) {
+        if (givenEncrypted.containsAll(ciphertexts(content))) return content;
+        Map<String, Deque<String>> byPlaintext = new HashMap<>();
+        for (String each : ciphertexts(stored))
+            if (!givenEncrypted.contains(each) && (wasSupplied(each) || !Secrets.isMasked(file, each, caller.rights())))
+                decrypt(each).ifPresent(plaintext -> byPlaintext
+                        .computeIfAbsent(plaintext, key -> new ArrayDeque<>())
+                        .add(each));
+        TextFile decoded = Documents.read(content);
+        return decoded.encoded(SecretSyntax.ENCRYPTED
+                .matcher(decoded.text())
+                .replaceAll(match -> givenEncrypted.contains(match.group())
+                        ? match.group()
+                        : decrypt(match.group())
+                                .map(byPlaintext::get)
+                                .map(Deque::poll)
+                                .orElse(match.group())));
+    }
+
+    /** Returns the fingerprints of the secrets in a new and in the current content whose plaintext the caller supplied. */
+    List<String> findSupplied(Bytes content, Bytes current) {
+        return Stream.concat(
+                        ciphertexts(content).stream().filter(each -> !givenEncrypted.contains(each)),
+                        ciphertexts(current).stream().filter(this::wasSupplied))
+                .map(ManagedFile::fingerprint)
+                .distinct()
+                .toList();
+    }
+
+    private boolean wasSupplied(String ciphertext) {
+        return supplied.contains(ManagedFile.fingerprint(ciphertext));
+    }
+
+    private Optional<String> decrypt(String ciphertext) {
+        try {
+            return Optional.of(secrets.reveal(file, ciphertext, null));
+        } catch (AttuneException e) {
+            // A value that cannot be decrypted is replaced, which repairs it.
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package dev.attune.centre.apply;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.centre.changes.ChangeService;
+import dev.attune.centre.concurrent.AsyncLoop;
+import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeState;
+import dev.attune.config.record.Records;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Digests;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** Creates the changes of a source and tracks them, so that a repeated run finds a waiting change. Thread-safe; never blocks. */
+final class SourceChanges {
+    private static final Set<ChangeState> OPEN = Set.of(ChangeState.DRAFT, ChangeState.REVIEW, ChangeState.APPROVED);
+
+    private final KeyspaceClient store;
+    private final ChangeService changes;
+    private final AsyncLoop loop;
+
+    SourceChanges(KeyspaceClient store, ChangeService changes, AsyncLoop loop) {
+        this.store = store;
+        this.changes = changes;
+        this.loop = loop;
+    }
+
+    /** A change, and the key that tracks it. */
+    record Tracked(Bytes key, Change change) {}
+
+    /** Finds or creates the change of these files, and takes it as far as its approvals allow. */
+    CompletableFuture<SourceChange> submit(
+            Principal caller, SourceRef source, SourceChangeRequest request, List<PreparedFile> files) {
+        String prefix = Digests.sha256(
+                        Records.write(files.stream().map(PreparedFile::toEdit).toList())) + "/";
+        return list(caller, source, prefix)
+                .thenCompose(tracked -> loop.map(tracked, each -> match(source, each.change, files, request.retry())))
+                .thenCompose(matches -> matches.stream()
+                        .flatMap(Optional::stream)
+                        .max(Comparator.comparingLong(Change::createdMillis))
+                        .map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> create(caller, source, prefix, request.message(), files)))
+                .thenCompose(change -> change.state() == ChangeState.DRAFT
+                        ? changes.submit(caller, source.environment(), change.id())
+                        : completedFuture(change))
+                .thenCompose(change -> {
+                    // The note of an approved change says why an earlier release of it failed.
+                    boolean releasable = change.state() == ChangeState.APPROVED
+                            && change.dueMillis() == 0
+                            && (request.retry() || change.note().isEmpty())
+                            && allows(caller, Verb.RELEASE, source, change);
+                    if (!releasable || !request.release()) return completedFuture(describe(change, releasable));
+                    return changes.release(caller, source.environment(), change.id())
+                            .thenApply(released -> describe(released, false));
+                });
+    }
+
+    private static SourceChange describe(Change change, boolean releasable) {
+        return new SourceChange(change.id(), change.state().name(), change.note(), releasable);
+    }
+
+    private CompletableFuture<Optional<Change>> match(
+            SourceRef source, Change change, List<PreparedFile> files, boolean retry) {
+        boolean counts = OPEN.contains(change.state()) || (change.state() == ChangeState.REJECTED && !retry);
+        if (!counts
+                || !change.edits()
+                        .equals(files.stream().map(PreparedFile::toEdit).toList()))
+            return completedFuture(Optional.empty());
+        List<Bytes> keys = IntStream.range(0, files.size())
+                .mapToObj(i -> Change.textKey(source.environment(), change.id(), i))
+                .toList();
+        return store.keys(keys, ReadLevel.LINEARIZABLE).thenApply(texts -> {
+            for (int i = 0; i < files.size(); i++) {
+                KeyValue text = texts.get(i);
+                PreparedFile file = files.get(i);
+                if (text == null
+                        || !file.secrets().reuse(file.content(), text.value()).equals(text.value()))
+                    return Optional.empty();
+            }
+            return Optional.of(change);
+        });
+    }
+
+    private CompletableFuture<Change> create(
+            Principal caller, SourceRef source, String prefix, String message, List<PreparedFile> files) {
+        List<Operation> records = new ArrayList<>();
+        for (PreparedFile each : files) {
+            String origin = each.desired().origin();
+            if (origin != null)
+                records.add(new ManagedFile(
+                                source.name(),
+                                origin,
+                                caller.name(),
+                                each.secrets().findSupplied(each.content(), each.current()))
+                        .put(each.file()));
+        }
+        List<ChangeService.Text> texts = files.stream()
+                .map(each -> new ChangeService.Text(each.toEdit(), each.content()))
+                .toList();
+        return changes.create(caller, source.environment(), message, texts).thenCompose(change -> {
+            records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
+            return store.run(new Operation.Txn(List.of(), records, List.of())).thenApply(done -> change);
+        });
+    }
+
+    /** Returns the tracked changes that the caller may edit. */
+    CompletableFuture<List<Tracked>> list(Principal caller, SourceRef source, String prefix) {
+        return store.range(KeyRange.prefix(source.changeKey(prefix)), ReadLevel.LINEARIZABLE)
+                .thenCompose(keys -> loop.map(keys, each -> store.one(
+                                Change.key(source.environment(), each.value().toUtf8()),
+                                ReadLevel.atLeast(each.modRevision()))
+                        .thenApply(
+                                found -> found.map(change -> new Tracked(each.key(), Change.decode(change.value()))))))
+                .thenApply(all -> all.stream()
+                        .flatMap(Optional::stream)
+                        .filter(each -> allows(caller, Verb.EDIT, source, each.change))
+                        .toList());
+    }
+
+    /** Withdraws those of the changes that are open, and completes with their IDs. */
+    CompletableFuture<List<String>> withdraw(Principal caller, SourceRef source, List<Tracked> obsolete) {
+        List<Change> open = obsolete.stream()
+                .map(Tracked::change)
+                .filter(each -> OPEN.contains(each.state()))
+                .toList();
+        return loop.map(open, each -> changes.withdraw(
+                        caller,
+                        source.environment(),
+                        each.id(),
+                        "superseded by a later state of source " + source.name())
+                .thenApply(Change::id));
+    }
+
+    private static boolean allows(Principal caller, Verb verb, SourceRef source, Change change) {
+        return change.edits().stream()
+                .allMatch(each -> caller.rights().allows(verb, change.file(source.environment(), each)));
+    }
+}

@@ -1,0 +1,178 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
+import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.model.config.InstanceSpec;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ApplyTest extends SharedNodeFixture {
+    @Test
+    void folder_isShownAsDiffsAndReleasedAsOneChange() throws Exception {
+        put("plan/orders/app.yaml", "size: 1\n");
+        write("plan/orders/default/app.yaml", "size: 2\n");
+        write("plan/web/default/conf.d/site.conf", "listen 80;\r\n");
+        write("plan/.github/workflows/ci.yml", "on: push\n");
+
+        assertThat(exits(10, "apply plan plan --check"))
+                .contains("-size: 1", "+size: 2", "Plan: 1 changed, 1 new, 0 unchanged.");
+        assertThat(ok("get plan/orders/app.yaml")).isEqualTo("size: 1\n");
+        ok("apply plan plan");
+
+        assertThat(ok("get plan/web/default/conf.d/site.conf")).isEqualTo("listen 80;\r\n");
+        assertThat(ok("apply plan plan -o json")).contains("\"outcome\" : \"unchanged\"");
+        ok("apply plan plan --check");
+        assertThat(changes("plan", "RELEASED")).hasSize(1);
+    }
+
+    @Test
+    void wrongImportInALaterRequest_releasesNothing() throws Exception {
+        write("large/zshared/default/db.yaml", "host: db\n");
+        for (int i = 100; i < 520; i++)
+            write("large/orders/default/f" + i + ".yaml", "attune.import: zshared/db.yaml\n");
+        write("large/orders/default/z.yaml", "attune.import: zshared/bd.yaml\n");
+
+        assertThat(exits(2, "import-env large large"))
+                .contains("z.yaml", "bd.yaml")
+                .doesNotContain("f519");
+        assertThat(ok("list")).doesNotContain("large");
+
+        remove("large/orders/default/z.yaml");
+        assertThat(ok("apply large large --no-diff"))
+                .contains("zshared/db.yaml becomes public", "Released 11 changes.");
+    }
+
+    @Test
+    void manyDistinctImports_areSplitToFitIntoTransactions() throws Exception {
+        for (int i = 0; i < 40; i++) write("wide/base" + i + ".yaml", "a: 1\n");
+        ok("apply wide/orders wide");
+        for (int i = 0; i < 40; i++) write("wide/user" + i + ".yaml", "attune.import: base" + i + ".yaml\n");
+
+        assertThat(ok("apply wide/orders wide")).contains("Released 2 changes.");
+    }
+
+    @Test
+    void settingsAndSchemaOfTheFolder_countForItsFiles() throws Exception {
+        write(
+                "typed/attune.json",
+                "\uFEFF"
+                        + """
+                {"environment": "typed", "files": [{"application": "a", "file": "app.yaml", "schema": "s.schema.json"},
+                  {"application": "a", "file": "chart.yaml", "format": "text"}]}""");
+        write("typed/a/default/s.schema.json", "{\"required\": [\"size\"]}");
+        write("typed/a/default/chart.yaml", "a: {{ .Values.a }}\n");
+        write("typed/a/default/app.yaml", "sise: 1\n");
+
+        assertThat(exits(2, "apply typed")).contains("nothing was applied", "app.yaml", "size");
+        assertThat(ok("settings file typed/a/app.yaml")).doesNotContain("s.schema.json");
+
+        write("typed/a/default/app.yaml", "size: 1\n");
+        ok("apply typed");
+        assertThat(ok("apply typed")).contains("No changes: 3 unchanged.");
+        exits(2, "unset typed/a/app.yaml size");
+    }
+
+    @Test
+    void prune_deletesOnlyWhatThisSourceAppliedAndRemoved() throws Exception {
+        put("prune/a/manual.yaml", "a: 1\n");
+        put("prune/a/adopted.yaml", "a: 1\n");
+        for (String name : List.of("adopted", "excluded", "imported", "gone"))
+            write("prune/a/default/" + name + ".yaml", "a: 1\n");
+        write("prune/a/default/user.yaml", "attune.import: imported.yaml\n");
+        write("team/prune/a/default/other.yaml", "a: 1\n");
+        ok("apply prune prune");
+        ok("apply prune team/prune --prune");
+        ok("delete prune/a/gone.yaml");
+        for (String name : List.of("adopted", "imported", "gone")) remove("prune/a/default/" + name + ".yaml");
+
+        assertThat(ok("apply prune prune")).contains("adopted.yaml is kept", "--prune");
+        assertThat(exits(2, "apply prune prune --prune")).contains("is imported by");
+        write("prune/a/default/user.yaml", "a: 2\n");
+        ok("apply prune prune --prune --exclude **/excluded.yaml");
+
+        assertThat(ok("list prune/a")).contains("manual", "other", "excluded").doesNotContain("adopted", "imported");
+        put("prune/a/adopted.yaml", "a: 3\n");
+        ok("apply prune prune --prune --check");
+    }
+
+    @Test
+    void secrets_areComparedOnlyForWhoSuppliedThemOrMayReadThem() throws Exception {
+        InProcessCli pipeline = node.as("pipeline", "publisher");
+        write("secret/a/default/db.properties", "one={secret}hunter1\ntwo={secret}hunter2\n");
+        write("secret/a/default/db.conf", "password {secret}hunter3\n");
+        assertThat(ok(pipeline, "apply secret secret")).doesNotContain("hunter");
+
+        ok(pipeline, "apply secret secret --check");
+        ok("apply secret secret --check");
+        assertThat(ok(node.as("stranger", "publisher"), "apply secret secret --dry-run"))
+                .contains("2 changed");
+
+        write("secret/a/default/db.properties", "one={secret}hunter1\ntwo={secret}hunter4\n");
+        assertThat(ok(pipeline, "apply secret secret"))
+                .contains("+two=•••••• (new secret)")
+                .doesNotContain("+one", "hunter");
+        assertThat(ok("effective secret/a")).contains("hunter1", "hunter4");
+
+        ok("set secret/a/db.properties one guessed");
+        write("secret/a/default/db.properties", "one={secret}guessed\ntwo={secret}hunter4\n");
+        assertThat(ok(pipeline, "apply secret secret --dry-run")).contains("+one");
+    }
+
+    @Test
+    void waitingChange_isFoundAgainAndWithdrawnWhenTheFolderChanges() throws Exception {
+        InProcessCli author = node.as("author", "publisher");
+        write("review/a/default/old.yaml", "a: 1\n");
+        ok(author, "apply review review");
+        ok("settings env review --approvals 1");
+        remove("review/a/default/old.yaml");
+        write("review/a/default/db.properties", "password={secret}first\n");
+
+        ok(author, "apply review review --prune");
+        String first = changes("review", "REVIEW").get(0);
+        assertThat(ok(author, "apply review review --prune")).contains(first + " waits for approval");
+        write("review/a/default/db.properties", "password={secret}second\n");
+        assertThat(ok(author, "apply review review --prune")).contains("Withdrew change " + first);
+
+        assertThat(changes("review", "REVIEW")).hasSize(1);
+        ok("change approve review " + changes("review", "REVIEW").get(0));
+        assertThat(ok(author, "apply review review --prune")).contains("Released as change");
+        assertThat(ok("effective review/a")).contains("second").doesNotContain("old.yaml");
+        ok(author, "apply review review --prune --check");
+    }
+
+    @Test
+    void strategyOrRolloutPolicy_releasesByARollout() throws Exception {
+        write("staged/app.yaml", "size: 1\n");
+        write(
+                "staged/careful.policy",
+                """
+                kind: RolloutPolicy
+                metadata: {name: careful, app: a}
+                spec: {match: {keys: [size]}, stages: [1, 100%], stage: {minTime: 10m, deadline: 30m}}
+                """);
+        ok("apply staged/a staged");
+        write("staged/app.yaml", "size: 2\n");
+        assertThat(ok("apply staged/a staged --strategy atomic --wait")).contains("COMMITTED", "Released as change");
+
+        try (AttuneClient client = AttuneClient.builder()
+                        .endpoints(node.cli().endpoints())
+                        .token(node.cli().token())
+                        .snapshotDirectory(null)
+                        .build();
+                Config instance = client.config(InstanceSpec.of("i1", "staged", "a"))) {
+            assertThat(instance.awaitServer(Duration.ofMinutes(1))).isTrue();
+            Centre.until(
+                    "the instance is listed", () -> ok("instances staged/a").contains("i1"));
+            write("staged/app.yaml", "size: 3\n");
+
+            assertThat(ok("apply staged/a staged")).contains("Rollout policy careful", "rollout 2");
+            assertThat(ok("apply staged/a staged")).contains("1 in a rollout");
+            assertThat(changes("staged", "RELEASING")).hasSize(1);
+            assertThat(exits(1, "application rename staged/a b")).contains("has instances");
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.e2e.cluster.InProcessCli;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Environments and applications, and the ways to find names: search, completion and contexts. */
+final class CatalogTest extends SharedNodeFixture {
+    @Test
+    void strictSettings_refuseUnknownNames() throws Exception {
+        put("older/a/a.yaml", "a: 1\n");
+        ok("environment create shop --strict --owner ada");
+        exits(4, "environment create shop");
+        ok("application create shop/orders --description Checkout");
+        assertThat(ok("list shop")).contains("orders");
+        assertThat(ok("app describe shop/orders --owner ben")).contains("Checkout", "ben");
+        ok("environment strict true");
+        try {
+            assertThat(exits(1, "put shpo/orders/a.txt --text a")).contains("attune environment create shpo");
+            assertThat(exits(1, "put shop/odrers/a.txt --text a")).contains("attune application create shop/odrers");
+            write("typo/odrers/default/a.txt", "a");
+            exits(2, "apply shop typo --dry-run");
+            put("shop/orders/a.txt", "a");
+            put("older/b/a.txt", "a");
+        } finally {
+            ok("environment strict false");
+        }
+    }
+
+    @Test
+    void deletion_hidesTheNameAndCanBeUndone() {
+        put("doomed/orders/a.yaml", "a: 1\n");
+        put("doomed/billing/a.yaml", "a: 1\n");
+
+        assertThat(exits(1, "environment delete doomed")).contains("--with-files");
+        ok("environment delete doomed --with-files");
+        assertThat(ok("list")).doesNotContain("doomed");
+        assertThat(ok("list doomed")).contains("warning");
+        exits(3, "environment describe doomed");
+
+        ok("rollback doomed/orders/a.yaml 1");
+        assertThat(ok("list")).contains("doomed");
+        assertThat(ok("list doomed")).contains("orders").doesNotContain("billing");
+    }
+
+    @Test
+    void rename_movesFilesSettingsAndSecrets() throws Exception {
+        put("first/cart/east/db.properties", "password={secret}hunter\n");
+        put("first/infra/db.yaml", "host: db\n");
+        ok("settings file first/infra/db.yaml --public true");
+        put("first/cart/a.yaml", "attune.import: infra/db.yaml\n");
+
+        assertThat(exits(1, "application rename first/infra base")).contains("is imported by");
+        exits(4, "application rename first/cart infra");
+        ok("application rename first/cart basket");
+        assertThat(ok("list first")).contains("basket", "infra").doesNotContain("cart", "base");
+
+        ok("settings env first --approvals 1");
+        exits(10, "environment rename first second");
+        ok(
+                node.as("reviewer", "publisher"),
+                "change approve first " + changes("first", "REVIEW").get(0));
+        ok("environment rename first second");
+
+        assertThat(ok("list")).doesNotContain("first");
+        assertThat(ok("effective second/basket --cluster east")).contains("hunter", "host");
+        assertThat(exits(1, "put second/basket/b.txt --text b")).contains("approved");
+    }
+
+    @Test
+    void search_findsLinesButNoSecrets() {
+        put("found/web/nginx.conf", "listen 80;\nproxy_pass http://Legacy;\nkey {secret}legacy-key\n");
+        put("found/web/a.yaml", "# legacy note\nlegacy:\n  host: legacy-db\n");
+
+        assertThat(ok("search legacy --in found").lines().skip(1).map(line -> line.replaceAll(" +", " ")))
+                .containsExactly(
+                        "found/web/a.yaml legacy.host legacy-db",
+                        "found/web/a.yaml (line 1) # legacy note",
+                        "found/web/nginx.conf (line 2) proxy_pass http://Legacy;");
+        assertThat(ok("search sealed --in found")).doesNotContain("nginx");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "get ta, tab/",
+        "list ta, tab",
+        "get --cluster x tab/, tab/orders/",
+        "effective tab/o, tab/orders",
+        "set tab/orders/a, tab/orders/app.yaml",
+        "rollout list ta, tab",
+        "app ren, rename",
+        "apply --pru, --prune",
+        "apply tab ta, ''"
+    })
+    void completion_offersWhatTheParameterTakes(String typed, String expected) {
+        put("tab/orders/app.yaml", "a: 1\n");
+
+        assertThat(node.ok("", "completion", "--line=attune --timeout 120 " + typed)
+                        .strip())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void context_suppliesTheAddressAndOnlyItsOwnToken() throws Exception {
+        InProcessCli bare = new InProcessCli(directory, "", "");
+        String endpoints = " --endpoints " + node.cli().endpoints();
+        node.as("viewer", "reader");
+        put("seen/a/a.txt", "a");
+        ok(bare, "context set eu --token-file viewer.token" + endpoints);
+        ok(bare, "context set us" + endpoints);
+        ok(bare, "context use eu");
+
+        assertThat(ok(bare, "context current")).isEqualTo("eu\n");
+        assertThat(ok(bare, "list")).contains("seen");
+        assertThat(ok("context current")).as("with ATTUNE_ENDPOINTS").isEmpty();
+        exits(6, "put seen/a/a.txt --text b --context eu");
+        assertThat(exits(6, "list --context us")).contains("needs a token");
+        assertThat(exits(2, "list --context ue")).contains("no context ue");
+        exits(2, "context delete eu");
+        ok("context unset");
+        ok("context delete eu");
+        assertThat(ok("context list")).contains("us").doesNotContain("eu");
+    }
+}

@@ -1,0 +1,102 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.e2e.domain.NacosStandIn.Row;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("full")
+final class MirrorTest extends SharedNodeFixture {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nacos_dataIdsKeepTheirNames_andAnInvalidOneStopsNoOther(boolean v3) throws Exception {
+        try (NacosStandIn nacos = new NacosStandIn(v3)) {
+            String environment = v3 ? "v3" : "v1";
+            String mirror =
+                    "mirror " + environment + " " + nacos.start() + "/nacos --from nacos --source-env a_b --once";
+            nacos.rows.addAll(List.of(
+                    new Row("a_b", "broken.yaml", "yaml", "a: 1\n b: [x"),
+                    new Row("a_b", "../订单", "text", "x"),
+                    new Row("a_b", "orders", "yaml", "pool:\n  size: 1\n"),
+                    new Row("a_b", "orders.yaml", "yaml", "a: 2\n"),
+                    new Row("a_b", "notes", "text", "C:\\users"),
+                    new Row("a_b", "seata.conf", "properties", "mode=db"),
+                    new Row("a-b", "foreign", "text", "x")));
+
+            assertThat(exits(2, mirror)).containsOnlyOnce("broken.yaml").contains("订单");
+            assertThat(ok("list " + environment + "/G")).doesNotContain("foreign");
+            assertThat(ok("effective " + environment + "/G")).contains("pool.size", "mode");
+            assertThat(ok("get " + environment + "/G/notes")).isEqualTo("C:\\users");
+            assertThat(exits(10, mirror + " --verify")).contains("broken.yaml: missing in Attune");
+
+            nacos.rows.subList(0, 2).clear();
+            assertThat(ok(mirror)).isEmpty();
+            assertThat(ok(mirror + " --verify")).contains("Compared 4 responses");
+            put(environment + "/G/orders.yaml", "a: 3\n");
+            assertThat(exits(10, mirror + " --verify")).contains("orders.yaml: the content differs");
+        }
+    }
+
+    @Test
+    void nacos_aFileIsDeletedOnlyWhenThatFileIsGone() throws Exception {
+        String mirror;
+        try (NacosStandIn nacos = new NacosStandIn(false)) {
+            mirror = "mirror paged " + nacos.start() + " --from nacos --once";
+            for (int i = 0; i < 105; i++) nacos.rows.add(new Row("", "f" + i + ".txt", "text", "x"));
+            ok(mirror);
+
+            nacos.afterPage = () -> nacos.rows.removeIf(row -> row.dataId().matches("f[01].txt"));
+            assertThat(exits(1, mirror)).contains("incomplete");
+            ok("delete paged/G/f0.txt");
+            nacos.unlisted = "f7.txt";
+
+            assertThat(ok(mirror)).containsOnlyOnce("deleted").contains("deleted paged/G/f1.txt", "f7.txt is kept");
+        }
+        assertThat(exits(1, mirror))
+                .contains("http://127.0.0.1:", "cannot be read")
+                .doesNotContain("null", "Exception");
+    }
+
+    @Test
+    void apollo_applicationsGetWhatApolloGaveThem() throws Exception {
+        try (ApolloStandIn apollo = new ApolloStandIn()) {
+            String address = apollo.start();
+            String mirror = "mirror apollo " + address + " --from apollo --once";
+            apollo.releases.putAll(Map.of(
+                    "orders/default/application",
+                    Map.of("size", "8", "twice", "${size}", "odd key", " a\\b\n中 ", "home", "${HOME_DIR:/tmp}"),
+                    "infra/default/db",
+                    Map.of("host", "db.internal", "pool", "10"),
+                    "orders/default/db",
+                    Map.of("pool", "50")));
+            apollo.requestsUntilLimit.set(5);
+
+            assertThat(exits(2, mirror)).contains("infra, orders", "--public-owner db=APP");
+            mirror += " --public-owner db=infra";
+            ok(mirror);
+
+            assertThat(ok("env apollo/orders --cluster east --format dotenv"))
+                    .contains("SIZE='8'", "HOST='db.internal'", "POOL='50'");
+            assertThat(ok("list apollo")).doesNotContain("billing");
+            ok(mirror + " --verify");
+            assertThat(exits(10, mirror + " --verify --config-service " + address))
+                    .contains("fromConfigService");
+            ok("set apollo/infra/db.properties pool 11");
+            assertThat(exits(10, mirror + " --verify"))
+                    .contains("billing/east/db.properties: keys differ: pool")
+                    .doesNotContain("orders/");
+
+            apollo.downFor = "infra";
+            apollo.releases.remove("orders/default/db");
+            assertThat(exits(1, mirror)).contains("does not list environment PRO for app infra");
+            apollo.downFor = "";
+            assertThat(ok(mirror)).containsOnlyOnce("deleted").contains("deleted apollo/orders/db.properties");
+            ok(mirror + " --verify");
+        }
+    }
+}

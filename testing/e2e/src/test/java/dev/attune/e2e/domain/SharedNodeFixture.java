@@ -1,0 +1,82 @@
+package dev.attune.e2e.domain;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.changes.ChangeList;
+import dev.attune.cli.output.CliJson;
+import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.harness.process.ProcessResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One node for all tests of a class. Each test uses its own environment. Command lines are split at spaces. */
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class SharedNodeFixture {
+    Path directory = Path.of("");
+
+    @SuppressWarnings("NullAway.Init")
+    OneNode node;
+
+    @BeforeAll
+    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temporary) throws Exception {
+        directory = temporary;
+        node = OneNode.start(directory, "node", "k1 " + Centre.key(1));
+    }
+
+    @AfterAll
+    void stop() {
+        node.close();
+    }
+
+    String ok(String line) {
+        return exits(0, line);
+    }
+
+    static String ok(InProcessCli cli, String line) {
+        return cli.ok("", line.split(" ", -1));
+    }
+
+    String exits(int code, String line) {
+        ProcessResult result = node.cli().run("", line.split(" ", -1));
+        assertThat(result.code()).as("%s: %s", line, result.text()).isEqualTo(code);
+        return result.text();
+    }
+
+    void put(String file, String content) {
+        node.ok(content, "put", file);
+    }
+
+    /** Returns the IDs of the changes in a state, newest first. */
+    List<String> changes(String environment, String state) {
+        return CliJson.read(
+                        CliJson.parse(
+                                ok("change list " + environment + " -o json").getBytes(UTF_8)),
+                        ChangeList.class)
+                .changes()
+                .stream()
+                .filter(each -> each.state().equals(state))
+                .map(ChangeInfo::id)
+                .toList();
+    }
+
+    void write(String path, String content) throws IOException {
+        Path file = directory.resolve(path);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, content);
+    }
+
+    void remove(String path) throws IOException {
+        Files.delete(directory.resolve(path));
+    }
+}

@@ -266,6 +266,17 @@ class KeyStatusReportTest {
     }
 
     @Test
+    void overriddenKey_isForgottenAfterItsRemoval() throws Exception {
+        release(server, context, "fixed: 77");
+        awaitStatus(context, "fixed", OVERRIDDEN);
+        release(server, context, "greeting: one");
+        release(server, context, "greeting: two\nlater: 1");
+        awaitStatus(context, "later", NOT_READ);
+        assertThat(context.getBean(Config.class).keyStatuses())
+                .noneMatch(status -> status.key().equals("fixed"));
+    }
+
+    @Test
     void keyThatAnotherSpellingHides_isOverridden() throws Exception {
         release(server, context, "shop:\n  discount: 5\n  Discount: 7\nhosts: x,y\nhosts[2]: z");
 

@@ -4,6 +4,7 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class KeyStatusTable {
     private final KeyUsage usage;
     private final Map<String, Map<String, Entry>> files = new TreeMap<>();
+    // By file, the overridden keys that its latest release removed. They need no attention afterwards.
+    private final Map<String, Set<String>> removedKeys = new TreeMap<>();
 
     /**
      * @param status null if the status is inferred from the reads of the application
@@ -58,6 +61,9 @@ final class KeyStatusTable {
                 if (status == null) status = findOverride(change.after(), file, key);
                 Entry entry = next(entries.get(key), status, change, key, generation);
                 entries.put(key, entry);
+                if (entry.is(KeyStatus.Effect.OVERRIDDEN)
+                        && change.newValue(key).isEmpty())
+                    removedKeys.computeIfAbsent(file, none -> new HashSet<>()).add(key);
                 if (entry.status != null) recorded.add(entry.status);
             }
             if (!failure.isEmpty() && failureOf(file).isEmpty())
@@ -94,6 +100,7 @@ final class KeyStatusTable {
     private Map<String, Entry> startRelease(String file) {
         Map<String, Entry> entries = files.computeIfAbsent(file, none -> new LinkedHashMap<>());
         entries.remove(file);
+        entries.keySet().removeAll(Objects.requireNonNullElse(removedKeys.remove(file), Set.<String>of()));
         entries.values().removeIf(each -> !each.needsAttention());
         entries.replaceAll((key, each) -> new Entry(each.status, each.generation, each.running, false));
         return entries;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +35,7 @@ import org.springframework.util.ReflectionUtils;
 public final class LiveValues implements BeanPostProcessor {
     private final ConfigurableListableBeanFactory factory;
     private final boolean injecting;
+    private final StartupReadAnalyzer startupReads;
     private final Map<Class<?>, List<ValueInjectionPoint>> byType = new ConcurrentHashMap<>();
     private final Set<TrackedBean> beans = ConcurrentHashMap.newKeySet();
     private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
@@ -71,6 +73,7 @@ public final class LiveValues implements BeanPostProcessor {
     public LiveValues(ConfigurableListableBeanFactory factory, boolean injecting) {
         this.factory = factory;
         this.injecting = injecting;
+        this.startupReads = new StartupReadAnalyzer(factory);
     }
 
     @Override
@@ -159,7 +162,10 @@ public final class LiveValues implements BeanPostProcessor {
             point.inject(bean, value);
         });
         attempt.markModified(name);
-        attempt.report(changed.keys(), new Finding(name, Effect.LIVE, point.describe(name)));
+        Optional<Finding> copied = point.member() instanceof Field field
+                ? startupReads.analyzeValue(name, bean.getClass(), field.getName())
+                : Optional.empty();
+        attempt.report(changed.keys(), copied.orElseGet(() -> new Finding(name, Effect.LIVE, point.describe(name))));
     }
 
     /** Resolves and converts a value with the environment that the calling thread sees. */

@@ -35,6 +35,7 @@ final class PropertiesStep implements ReleaseStep {
     private final AttuneProperties.Live settings;
     private final ReleaseBinder binder;
     private final BeanUsage usage;
+    private final StartupReadAnalyzer startupReads;
     private final StartupRules startupRules;
     private final AutowireCapableBeanFactory factory;
 
@@ -50,6 +51,7 @@ final class PropertiesStep implements ReleaseStep {
         this.settings = settings;
         this.binder = new ReleaseBinder(context);
         this.startupRules = new StartupRules(context);
+        this.startupReads = new StartupReadAnalyzer(context.getBeanFactory());
         this.factory = context.getBeanFactory();
         this.usage = new BeanUsage(context.getBeanFactory());
     }
@@ -137,8 +139,12 @@ final class PropertiesStep implements ReleaseStep {
         if (callbacks.areSkipped() && rebound.effect() == Effect.LIVE)
             rebound = finding(bean, Effect.UNKNOWN, type + " has the value, but its init method did not run again");
         Finding skipped = finding(bean, Effect.RESTART_REQUIRED, type + " has no getter or setter for this change");
-        for (ConfigurationPropertyName key : keys)
-            attempt.report(Set.of(key), rebinder.wasSkipped(key) ? skipped : rebound);
+        for (ConfigurationPropertyName key : keys) {
+            Finding found = rebinder.wasSkipped(key) ? skipped : rebound;
+            if (found.effect() == Effect.LIVE)
+                found = startupReads.analyzeProperty(bean, key).orElse(found);
+            attempt.report(Set.of(key), found);
+        }
         return instance;
     }
 }

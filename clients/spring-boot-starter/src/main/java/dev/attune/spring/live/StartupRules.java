@@ -1,5 +1,8 @@
 package dev.attune.spring.live;
 
+import ch.qos.logback.core.ContextBase;
+import ch.qos.logback.core.pattern.parser.Parser;
+import ch.qos.logback.core.spi.ScanException;
 import dev.attune.spring.source.PropertyDiff;
 import java.nio.charset.Charset;
 import java.text.SimpleDateFormat;
@@ -8,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import javax.sql.DataSource;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.ansi.AnsiOutput;
@@ -45,6 +49,18 @@ final class StartupRules {
                     "management\\.endpoint(\\.\\w+\\.access|s\\.access\\.\\w+)",
                     "none, read-only or unrestricted",
                     value -> value.matches("(?i)none|read[-_]?only|unrestricted")),
+            requires(
+                    "logging\\.structured\\.format\\.\\w+",
+                    "ecs, gelf, logstash or a class",
+                    format -> format.matches("(?i)ecs|gelf|logstash") || isClass(format)),
+            requires(
+                    "logging\\.pattern\\.(console|file|level)",
+                    "a Logback pattern",
+                    pattern -> !isClass("ch.qos.logback.classic.Logger") || LogbackSyntax.isValid(pattern)),
+            requires(
+                    "spring\\.profiles\\.(active|default|include)(\\[\\d+])?",
+                    "profile names",
+                    names -> names.matches("[\\p{L}\\d_.+@, -]+")),
             requires("logging\\.config", "a file that exists", this::mayExist));
 
     /** Rules that apply only if a properties bean binds the key, which shows that the application has the component. */
@@ -72,6 +88,12 @@ final class StartupRules {
                     "spring\\.(data\\.)?mongodb\\.uri",
                     "a mongodb:// or mongodb+srv:// URI",
                     uri -> uri.matches("mongodb(\\+srv)?://.+")),
+            requires(
+                    "spring\\.datasource\\.hikari\\.transactionisolation",
+                    "a constant such as TRANSACTION_READ_COMMITTED",
+                    level -> level.matches(
+                            "(?i)\\d+|TRANSACTION_(NONE|READ_(UN)?COMMITTED|REPEATABLE_READ|SERIALIZABLE|SQL_SERVER_\\w+)")),
+            requires("spring\\.datasource\\.type", "a DataSource class", this::isDataSource),
             requires("spring\\.jackson\\.dateformat", "a date pattern or a class", this::isDateFormat));
 
     /** @param keys matches names in lower case and without dashes */
@@ -145,8 +167,25 @@ final class StartupRules {
         return ClassUtils.isPresent(name, resources.getClassLoader());
     }
 
+    private boolean isDataSource(String name) {
+        return DataSource.class.isAssignableFrom(ClassUtils.resolveClassName(name, resources.getClassLoader()));
+    }
+
     private boolean isDateFormat(String format) {
         return isClass(format)
                 || !new SimpleDateFormat(format, Locale.ROOT).toPattern().isEmpty();
+    }
+
+    /** A class of its own, because Logback is optional. */
+    private static final class LogbackSyntax {
+        static boolean isValid(String pattern) {
+            try {
+                Parser<Object> parser = new Parser<>(pattern);
+                parser.setContext(new ContextBase());
+                return parser.parse() != null;
+            } catch (ScanException | IllegalStateException malformed) {
+                return false;
+            }
+        }
     }
 }

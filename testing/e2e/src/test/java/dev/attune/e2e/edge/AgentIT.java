@@ -100,6 +100,13 @@ final class AgentIT {
         }
         load.join();
         assertThat(responses).contains("one").isSubsetOf("one", "two");
+
+        // nginx -t accepts a port that is in use, but the reload fails on it.
+        JsonNode undone =
+                rollOut("nginx", "site.conf", "listen " + cluster.endpoints().get(0) + "; return 200 three;");
+        assertThat(undone.path("phase").asText()).isEqualTo("ROLLED_BACK");
+        assertThat(undone.path("reason").asText()).contains("nginx kept its old configuration");
+        assertThat(ports).allMatch(port -> get(port).equals("two"));
     }
 
     private void startNginxWithAgent(int host, int port) throws Exception {
@@ -115,7 +122,7 @@ final class AgentIT {
                   access_log off;
                   client_body_temp_path HOME; proxy_temp_path HOME; fastcgi_temp_path HOME;
                   uwsgi_temp_path HOME; scgi_temp_path HOME;
-                  server { listen 127.0.0.1:PORT; location / { include site.conf; } }
+                  server { listen 127.0.0.1:PORT; include site.conf; }
                 }
                 """
                         .replace("HOME;", "HOME/tmp;")
@@ -135,7 +142,7 @@ final class AgentIT {
                 "--check",
                 NGINX + " -t",
                 "--reload",
-                NGINX + " -s reload"));
+                "sh " + Path.of("../../dist/src/files/reload-nginx.sh").toAbsolutePath() + " nginx.pid"));
         await().atMost(TIMEOUT).until(() -> get(port).equals("one"));
     }
 

@@ -115,13 +115,19 @@ final class ManualNamesTest {
     }
 
     private static Set<String> serverOptions() {
+        return findMixinOptions(ServerMain.class);
+    }
+
+    private static Set<String> findMixinOptions(Class<?> owner) {
         Set<String> names = new TreeSet<>();
-        for (Field mixin : ServerMain.class.getDeclaredFields())
-            if (mixin.isAnnotationPresent(CommandLine.Mixin.class))
-                for (Field each : mixin.getType().getDeclaredFields()) {
-                    CommandLine.Option option = each.getAnnotation(CommandLine.Option.class);
-                    if (option != null) names.addAll(List.of(option.names()));
-                }
+        for (Field mixin : owner.getDeclaredFields()) {
+            if (!mixin.isAnnotationPresent(CommandLine.Mixin.class)) continue;
+            names.addAll(findMixinOptions(mixin.getType()));
+            for (Field each : mixin.getType().getDeclaredFields()) {
+                CommandLine.Option option = each.getAnnotation(CommandLine.Option.class);
+                if (option != null) names.addAll(List.of(option.names()));
+            }
+        }
         return names;
     }
 

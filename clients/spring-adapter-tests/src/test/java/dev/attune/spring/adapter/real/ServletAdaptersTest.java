@@ -218,11 +218,28 @@ class ServletAdaptersTest {
     }
 
     @Test
+    void newPeriod_andItsUndo_causeNoExtraRun() {
+        ShopApplication.Jobs jobs = app.bean(ShopApplication.Jobs.class);
+        int tasks = app.bean(ScheduledAnnotationBeanPostProcessor.class)
+                .getScheduledTasks()
+                .size();
+        awaitTrue(() ->
+                listPendingSeconds().stream().filter(seconds -> seconds > 600).count() >= tasks);
+        int runs = jobs.count("rate");
+
+        app.releaseAndFail("jobs.rate=7200000");
+        app.releaseLive("jobs.rate=86400000");
+
+        awaitTrue(() -> listPendingSeconds().stream().anyMatch(seconds -> seconds > 80_000));
+        assertThat(jobs.count("rate")).isEqualTo(runs);
+    }
+
+    @Test
     void scheduledMethod_doesNotOverlapItsRunInProgress() {
         ShopApplication.Jobs jobs = app.bean(ShopApplication.Jobs.class);
         jobs.cleaning().acquireUninterruptibly();
         try {
-            app.releaseLive("jobs.delay=7200000", "spring.task.scheduling.pool.size=3");
+            app.releaseLive("jobs.delay=6", "spring.task.scheduling.pool.size=3");
             awaitTrue(() -> jobs.cleaning().hasQueuedThreads());
             int polls = jobs.count("rate");
             app.tryRelease("jobs.delay=5", "jobs.rate=5", "spring.task.scheduling.pool.size=3");
@@ -338,6 +355,7 @@ class ServletAdaptersTest {
         "spring.datasource.hikari.pool-name, other",
         "spring.datasource.url, jdbc:h2:mem:other",
         "server.tomcat.accept-count, 7",
+        "logging.pattern.console, %clr(%d{HH:mm}){faint} ${PID:- } [%15.15t] %m%n%wEx",
         "server.servlet.context-path, /shop",
         "spring.datasource.driver-class-name, org.h2.Driver",
         "spring.task.execution.pool.queue-capacity, 7",
@@ -358,6 +376,11 @@ class ServletAdaptersTest {
         "spring.datasource.hikari.max-lifetime=1000, 30000",
         "spring.datasource.password=wrong, cannot log in",
         "server.tomcat.threads.max=many, threads.max",
+        "logging.structured.format.console=json, logstash",
+        "logging.pattern.console=%d%nope(, Logback pattern",
+        "spring.profiles.active=a/b, profile names",
+        "spring.datasource.hikari.transaction-isolation=READ_COMMITTED, TRANSACTION_",
+        "spring.datasource.type=java.lang.String, DataSource class",
         "server.port=99999, at most 65535",
         "server.servlet.contextPath=shop, starts with /",
         "server.ssl.key-store=classpath:missing.p12, a file that exists",

@@ -120,12 +120,12 @@ final class ManagedPool {
         updateConnections(retire.get());
     }
 
-    /** Retiring closes idle connections at once, and a borrowed connection only after it was returned. */
     private void updateConnections(boolean retire) {
         HikariPoolMXBean running = pool.getHikariPoolMXBean();
         if (running == null) return;
+        if (retire) ConnectionEvictor.evictAll(running);
         // HikariCP itself never closes connections because there are too many.
-        if (retire || running.getTotalConnections() > pool.getMaximumPoolSize()) running.softEvictConnections();
+        else if (running.getTotalConnections() > pool.getMaximumPoolSize()) running.softEvictConnections();
         runHousekeeping(running);
     }
 

@@ -1,18 +1,27 @@
 package dev.attune.spring.adapter.task;
 
+import dev.attune.spring.adapter.support.LibraryCalls;
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.config.IntervalTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.util.ReflectionUtils;
 
@@ -77,6 +86,52 @@ final class ScheduledMethod {
 
     /** Lets Spring parse the annotations with the current values and register the tasks in {@code processor}. */
     void scheduleIn(ScheduledAnnotationBeanPostProcessor processor) {
+        schedules.forEach(schedule -> register(processor, schedule));
+    }
+
+    /**
+     * Registers the tasks so that a rate or delay continues from the last run, instead of running at once.
+     *
+     * @param sinceLastRun the time that counts toward the new period
+     */
+    void continueIn(
+            ScheduledAnnotationBeanPostProcessor processor,
+            Supplier<ScheduledAnnotationBeanPostProcessor> parsers,
+            Duration sinceLastRun) {
+        for (Scheduled schedule : schedules) {
+            ScheduledAnnotationBeanPostProcessor parser = parsers.get();
+            register(parser, schedule);
+            Optional<Duration> period = parser.getScheduledTasks().stream()
+                    .flatMap(task -> findPeriod(task).stream())
+                    .findFirst();
+            register(
+                    processor,
+                    period.map(each -> withInitialDelay(schedule, each.minus(sinceLastRun)))
+                            .orElse(schedule));
+        }
+    }
+
+    /** Returns the time since a task with a rate or delay last ran. */
+    static Optional<Duration> findTimeSinceLastRun(ScheduledTask task) {
+        if (!(LibraryCalls.readField(task, "future") instanceof ScheduledFuture<?> next)) return Optional.empty();
+        return findPeriod(task).map(period -> period.minusMillis(next.getDelay(TimeUnit.MILLISECONDS)));
+    }
+
+    /** Spring Framework 5 stores the period in milliseconds. */
+    private static Optional<Duration> findPeriod(ScheduledTask task) {
+        if (!(task.getTask() instanceof IntervalTask periodic)) return Optional.empty();
+        Object period = LibraryCalls.readField(periodic, "interval");
+        return Optional.ofNullable(period instanceof Long millis ? Duration.ofMillis(millis) : (Duration) period);
+    }
+
+    private Scheduled withInitialDelay(Scheduled schedule, Duration delay) {
+        Map<String, Object> attributes = new HashMap<>(AnnotationUtils.getAnnotationAttributes(schedule));
+        attributes.put("initialDelay", -1L);
+        attributes.put("initialDelayString", (delay.isNegative() ? Duration.ZERO : delay).toString());
+        return AnnotationUtils.synthesizeAnnotation(attributes, Scheduled.class, method);
+    }
+
+    private void register(ScheduledAnnotationBeanPostProcessor processor, Scheduled schedule) {
         Method process = Objects.requireNonNull(ReflectionUtils.findMethod(
                 ScheduledAnnotationBeanPostProcessor.class,
                 "processScheduled",
@@ -84,7 +139,7 @@ final class ScheduledMethod {
                 Method.class,
                 Object.class));
         ReflectionUtils.makeAccessible(process);
-        for (Scheduled schedule : schedules) ReflectionUtils.invokeMethod(process, processor, schedule, method, bean);
+        ReflectionUtils.invokeMethod(process, processor, schedule, method, bean);
     }
 
     @Override

@@ -41,7 +41,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Reschedules the {@code @Scheduled} methods whose cron, zone, rate or delay has a placeholder with a changed key.
- * Spring's own post-processor parses and registers the new tasks, so they behave as they would after a restart.
+ * Spring's own post-processor parses and registers the new tasks.
  */
 public final class ScheduledMethodAdapter implements ComponentAdapter, ApplicationListener<ApplicationStartedEvent> {
 
@@ -72,12 +72,12 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
     public synchronized void onApplicationEvent(ApplicationStartedEvent event) {
         if (!factory.equals(event.getApplicationContext().getBeanFactory())) return;
         started = true;
-        List.copyOf(deferred).forEach(this::resume);
+        List.copyOf(deferred).forEach(method -> resume(method, false));
     }
 
-    private synchronized void resume(ScheduledMethod method) {
+    private synchronized void resume(ScheduledMethod method, boolean justRan) {
         deferred.remove(method);
-        reschedule(method);
+        reschedule(method, justRan);
     }
 
     @Override
@@ -87,10 +87,7 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
 
     @Override
     public void validate(PropertyChange change) {
-        ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
-        registrar.setTaskScheduler(createCheckingScheduler());
-        ScheduledAnnotationBeanPostProcessor parser = new ScheduledAnnotationBeanPostProcessor(registrar);
-        parser.setEmbeddedValueResolver(new EmbeddedValueResolver(factory));
+        ScheduledAnnotationBeanPostProcessor parser = createParser();
         for (ScheduledMethod method : findChanged(change)) {
             try {
                 method.scheduleIn(parser);
@@ -98,6 +95,14 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
                 throw new IllegalArgumentException(method.keys() + ": " + e.getMessage());
             }
         }
+    }
+
+    private ScheduledAnnotationBeanPostProcessor createParser() {
+        ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
+        registrar.setTaskScheduler(createCheckingScheduler());
+        ScheduledAnnotationBeanPostProcessor parser = new ScheduledAnnotationBeanPostProcessor(registrar);
+        parser.setEmbeddedValueResolver(new EmbeddedValueResolver(factory));
+        return parser;
     }
 
     /** Returns a scheduler that runs nothing. It rejects the periods that a real scheduler rejects. */
@@ -119,8 +124,8 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
     public void apply(PropertyChange change, UndoLog undo) {
         for (ScheduledMethod method : findChanged(change)) {
             if (method.canReschedule()) {
-                undo.add(() -> reschedule(method));
-                reschedule(method);
+                undo.add(() -> reschedule(method, false));
+                reschedule(method, false);
             } else {
                 method.keys()
                         .forEach(key -> change.requireRestart(
@@ -129,7 +134,7 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
         }
     }
 
-    private synchronized void reschedule(ScheduledMethod method) {
+    private synchronized void reschedule(ScheduledMethod method, boolean justRan) {
         if (deferred.contains(method)) return;
         // Spring starts the tasks when the context is refreshed, and cannot cancel them before.
         if (!started) {
@@ -138,6 +143,7 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
         }
 
         Map<Object, Set<ScheduledTask>> tasksByBean = findTasks();
+        Duration sinceLastRun;
         synchronized (tasksByBean) {
             Set<ScheduledTask> tasks = tasksByBean.get(method.bean());
             // The bean was destroyed meanwhile.
@@ -147,12 +153,18 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
             if (tasks.stream().filter(method::isRunBy).anyMatch(ScheduledMethodAdapter::isRunning)) {
                 deferred.add(method);
                 CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
-                        .execute(() -> resume(method));
+                        .execute(() -> resume(method, true));
                 return;
             }
+            sinceLastRun = tasks.stream()
+                    .filter(method::isRunBy)
+                    .flatMap(task -> ScheduledMethod.findTimeSinceLastRun(task).stream())
+                    .min(Duration::compareTo)
+                    .orElse(Duration.ZERO);
             tasks.removeIf(method::isRunBy);
         }
-        method.scheduleIn(Objects.requireNonNull(processor));
+        method.continueIn(
+                Objects.requireNonNull(processor), this::createParser, justRan ? Duration.ZERO : sinceLastRun);
     }
 
     /** Returns false before Spring Framework 6.2, which does not track runs. */

@@ -1,0 +1,14 @@
+#!/bin/sh
+# Reloads nginx, and fails unless it starts new workers. Usage: reload-nginx.sh PID_FILE
+# `nginx -s reload` succeeds even if nginx then keeps its old configuration, for example because a port is in use.
+set -eu
+master=$(cat "$1")
+newest_worker=$(pgrep -n -P "$master")
+kill -HUP "$master"
+deadline=$(($(date +%s) + 6))
+while [ "$(date +%s)" -lt "$deadline" ]; do
+  sleep 0.2
+  [ "$(pgrep -n -P "$master")" = "$newest_worker" ] || exit 0
+done
+echo "nginx kept its old configuration; see its error log" >&2
+exit 1

@@ -5,7 +5,10 @@ import dev.attune.config.format.Document;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
+import dev.attune.model.config.Placeholders;
 import dev.attune.model.text.TextFile;
+import java.util.HashMap;
+import java.util.Map;
 
 /** A file's text for programs that read it by their own rules. */
 public final class ServedText {
@@ -18,10 +21,25 @@ public final class ServedText {
      * @param content as it is given to readers that take it as written
      */
     public static String of(FileContent content) {
+        return of(content, false);
+    }
+
+    /** @param escaped whether this node resolves placeholders in the result, so that secrets must stay escaped */
+    public static String of(FileContent content, boolean escaped) {
         Bytes text = content.text();
         if (content.layers().isEmpty()) return TextFile.shown(text);
         FileLayer own = content.layers().get(0);
         if (own.replaced().isEmpty()) return TextFile.shown(text);
-        return TextFile.shown(KeyEdits.mapped(Document.of(own), (key, value) -> own.filled(value)));
+        return TextFile.shown(
+                KeyEdits.mapped(Document.of(own), (key, value) -> escaped ? own.filled(value) : fill(own, value)));
+    }
+
+    /** Returns a value of the layer with its secrets and references in place, without Attune's own escape for their dollar-braces. */
+    public static String fill(FileLayer layer, String value) {
+        String escaped = layer.filled(value);
+        if (escaped.equals(value) || Placeholders.isPlain(escaped)) return escaped;
+        Map<String, String> literal = new HashMap<>(layer.replaced());
+        literal.replaceAll((piece, text) -> text.replace("$${", "${"));
+        return Placeholders.filled(value, literal);
     }
 }

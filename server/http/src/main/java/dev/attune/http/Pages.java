@@ -83,7 +83,7 @@ public final class Pages implements Routes {
     }
 
     /** Returns the path prefix that a reverse proxy has removed from the request, or an empty string. */
-    private static String proxyPrefix(Request request) {
+    public static String proxyPrefix(Request request) {
         String prefix = request.header("X-Forwarded-Prefix").orElse("").replaceFirst("/$", "");
         if (prefix.isEmpty()
                 || prefix.length() <= PREFIX_LENGTH_MAX

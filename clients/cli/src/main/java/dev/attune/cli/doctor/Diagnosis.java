@@ -142,6 +142,12 @@ public final class Diagnosis {
                         "A certificate of " + id,
                         end,
                         "Replace its files; the node takes them up without a restart."));
+        if (member.upkeep().missingSecretKeys() != null)
+            problem(
+                    "secret-key-missing",
+                    id + " cannot decrypt released secrets, because it lacks these encryption keys: "
+                            + String.join(", ", member.upkeep().missingSecretKeys()) + ".",
+                    "Add them to the file secret-keys in its data directory. Backups do not contain that file.");
         if (member.upkeep().backups() != null) backups(id, member.upkeep().backups());
     }
 

@@ -31,6 +31,7 @@ public record MemberReport(
             @JsonPropertyDescription("The hosts whose clients refuse this restored cluster.") @Nullable Integer refusingHosts,
             @JsonPropertyDescription("The size of the key index, as a percentage of its limit.") @Nullable Integer indexPercent,
             @JsonPropertyDescription("The shares of the memory budget that were full in the last 5 minutes.") @Nullable List<String> fullMemoryShares,
+            @JsonPropertyDescription("The encryption keys that current releases need and the member lacks.") @Nullable List<String> missingSecretKeys,
             @Nullable Backups backups) {}
 
     /** The member's scheduled backups. */

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Replaces the plaintext after each {@code {secret}} mark with its ciphertext, or refuses the file. No mark is left in
@@ -36,6 +37,11 @@ public final class SecretMarks {
 
     private static final Pattern WHOLE_FILE = Pattern.compile("\\{secret}(\r\n|\n|\r)?");
     private static final Pattern REST_OF_LINE = Pattern.compile("[^\r\n]*");
+    private static final Pattern HERE_DOCUMENT = Pattern.compile("<<[-~]?[ \\t]?[\"']?(\\w++)");
+    /** In a properties file, a password on the line after its mark would become a key. */
+    private static final Pattern MARK_BEFORE_BARE_LINE =
+            Pattern.compile("(?m)(?<![${])\\{secret}[ \\t]*+\\R[ \\t]*+[^\\s#!=:][^\\s=:]*+[ \\t]*+$");
+
     private static final String MARK_THE_FILE = "put " + MARK + " at the start of the file to encrypt all of it";
 
     private SecretMarks() {}
@@ -93,6 +99,11 @@ public final class SecretMarks {
         if (!format.hasKeys())
             return Document.read(file, format, hasMark(text) ? decoded.encoded(encryptLines(text, encrypt)) : content);
         Document document = parse(file, format, content, text);
+        Matcher bare = MARK_BEFORE_BARE_LINE.matcher(text);
+        if (format == Format.PROPERTIES && hasMark(text) && bare.find())
+            throw TextPosition.of(text, bare.start())
+                    .invalid("the line after " + MARK
+                            + " would be stored in plaintext (expected: the secret directly after its mark)");
         // A value that starts with the mark is a secret however the format spells it.
         boolean marked = hasMark(text) || document.values().stream().anyMatch(value -> value.startsWith(MARK));
         return marked ? encryptValues(file, format, decoded, encrypt) : document;
@@ -246,7 +257,7 @@ public final class SecretMarks {
         while (marks.find(position) && rest.find(marks.end())) {
             String before =
                     text.substring(Math.max(position, text.lastIndexOf('\n', marks.start()) + 1), marks.start());
-            if (mayContinue(before, rest.group()))
+            if (mayContinue(before, rest.group()) || isInBlock(text, marks.start(), rest.end()))
                 throw TextPosition.of(text, marks.start())
                         .invalid("a secret in a plain text file must end on the line of its " + MARK + " mark"
                                 + " (expected: one line; or " + MARK_THE_FILE + ")");
@@ -262,9 +273,36 @@ public final class SecretMarks {
         boolean openQuote = "\"'`"
                 .chars()
                 .anyMatch(quote -> before.chars().filter(c -> c == quote).count() % 2 == 1 && rest.indexOf(quote) < 0);
+        String value = rest.strip();
+        boolean opensQuote = Stream.of("\"", "'", "`", "\"\"\"", "'''")
+                .anyMatch(quote -> value.startsWith(quote) && value.indexOf(quote, quote.length()) < 0);
         return openQuote
+                || opensQuote
+                || HERE_DOCUMENT.matcher(value).matches()
                 || rest.isBlank()
                 || rest.endsWith("\\")
                 || (rest.contains("-----BEGIN") && !rest.contains("-----END"));
+    }
+
+    /** Returns whether the next line is indented further, or continues a block that the line before the mark opened. */
+    private static boolean isInBlock(String text, int mark, int lineEnd) {
+        int nextStart = text.indexOf('\n', lineEnd) + 1;
+        Matcher following = REST_OF_LINE.matcher(text);
+        if (nextStart == 0 || !following.find(nextStart)) return false;
+        String next = following.group().strip();
+        if (next.isEmpty() || next.startsWith("#") || next.startsWith(";") || hasMark(next)) return false;
+        int lineStart = text.lastIndexOf('\n', mark) + 1;
+        String before = text.substring(lineStart, mark);
+        int indentation = countIndentation(following.group()) - countIndentation(before);
+        if (indentation != 0 || !before.isBlank()) return indentation > 0;
+        String previous = text.substring(text.lastIndexOf('\n', lineStart - 2) + 1, lineStart)
+                .strip();
+        Matcher opener = HERE_DOCUMENT.matcher(previous);
+        if (opener.find()) return !next.equals(opener.group(1));
+        return Stream.of("\"\"\"", "'''", "|", "=").anyMatch(end -> previous.endsWith(end) && !next.startsWith(end));
+    }
+
+    private static int countIndentation(String line) {
+        return line.length() - line.stripLeading().length();
     }
 }

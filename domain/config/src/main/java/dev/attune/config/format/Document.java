@@ -39,7 +39,11 @@ public final class Document {
                 if (isNew) YamlDocument.refuseMistypedKeys(roots);
                 List<Part> read = YamlDocument.parts(roots);
                 parts = read;
-                structure = () -> Trees.all(read, i -> YamlDocument.tree(roots.get(i)));
+                // The nodes take many times the memory of the keys, so they are not retained.
+                structure = () -> {
+                    List<YamlDocument.Root> again = YamlDocument.read(text);
+                    return Trees.all(read, i -> YamlDocument.tree(again.get(i)));
+                };
             }
             case JSON -> {
                 String json = Format.isFixed(file) ? text : JsonComments.blank(text);
@@ -51,10 +55,8 @@ public final class Document {
                 structure = () -> Map.of("", TomlDocument.tree(text));
             }
             case XML -> {
-                XmlDocument.Element root = XmlDocument.parse(text);
-
-                parts = whole(XmlDocument.keys(root));
-                structure = () -> Map.of("", Trees.xml(root));
+                parts = whole(XmlDocument.keys(XmlDocument.parse(text)));
+                structure = () -> Map.of("", Trees.xml(XmlDocument.parse(text)));
             }
             default -> {
                 parts = List.of();

@@ -3,16 +3,21 @@ package dev.attune.config.format;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.events.DocumentStartEvent;
 import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.parser.Parser;
 
 /** Hands events on and remembers where in the text documents start, which no node tells. */
 final class YamlStarts implements Parser {
+    // The tree of nodes is built before its keys can be counted.
+    private static final int NODES_MAX = 250_000;
+
     private final Parser parser;
     private final String text;
     // Marks count code points; each search goes on from the last.
     private int codePoints;
     private int offset;
     private int start;
+    private int nodes;
 
     YamlStarts(Parser parser, String text) {
         this.parser = parser;
@@ -42,6 +47,11 @@ final class YamlStarts implements Parser {
     @Override
     public Event getEvent() {
         Event event = parser.getEvent();
+        if (event instanceof NodeEvent && ++nodes > NODES_MAX)
+            throw new InvalidDocumentException(
+                    event.getStartMark().getLine() + 1,
+                    1,
+                    "more than " + NODES_MAX + " keys, values, lists and maps in one file");
         if (event instanceof DocumentStartEvent begins && begins.getExplicit()) start = offset(begins.getEndMark());
         return event;
     }

@@ -116,7 +116,8 @@ public final class FileSchema {
                 .map(each -> {
                     String path = each.getInstanceLocation().toString();
                     String message = String.valueOf(each.getMessage());
-                    return message.startsWith(path) && !path.isEmpty() ? message : path + ": " + message;
+                    if (path.isEmpty()) return message.replaceFirst("^: ", "");
+                    return message.startsWith(path) ? message : path + ": " + message;
                 })
                 .collect(Collectors.joining("; "));
         String more = problems.size() > TOLD_MAX ? "; and " + (problems.size() - TOLD_MAX) + " more" : "";

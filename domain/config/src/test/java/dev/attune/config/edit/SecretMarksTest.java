@@ -25,6 +25,7 @@ final class SecretMarksTest {
         return Stream.of(
                 Arguments.of("a.env", "A=1\r\nB={secret}pw\r\nC=2\r\n", "A=1\r\nB=#\r\nC=2\r\n", "pw"),
                 Arguments.of("a.conf", "password {secret}pw;\n", "password #\n", "pw;"),
+                Arguments.of("a.tf", "k = <<EOT\n{secret}pw\nEOT\n", "k = <<EOT\n#\nEOT\n", "pw"),
                 Arguments.of("a.pem", "{secret}\nline 1\nline 2\n", "#", "line 1\nline 2\n"),
                 Arguments.of("a.json", "{secret}{\"a\": 1}", "#", "{\"a\": 1}"),
                 Arguments.of("a.properties", "url=jdbc:x?password={secret}pw\n", "url=jdbc:x?password=#\n", "pw"),
@@ -56,6 +57,11 @@ final class SecretMarksTest {
                 "a.json | {\"a\": \"{secret}x\" hunter2} | in quotes",
                 "a.env | KEY=\"{secret}first;hunter2\" | start of the file",
                 "a.conf | key {secret}-----BEGIN KEY-----;hunter2 | start of the file",
+                "a.env | KEY={secret}\"first;hunter2\" | start of the file",
+                "a.ini | [a];k = {secret}first;   hunter2 | start of the file",
+                "a.tf | k = <<EOT;{secret}first;hunter2;EOT | start of the file",
+                "a.tf | k = {secret}<<EOT;hunter2;EOT | start of the file",
+                "a.properties | a={secret};hunter2 | directly after",
                 "a.ini | key={secret};hunter2 | start of the file"
             })
     void refused(String file, String lines, String reason) {

@@ -11,6 +11,7 @@ import dev.attune.facades.ServedText;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FileLayer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,10 +156,13 @@ final class Namespaces {
     private static Map<String, String> configurations(FileContent content) {
         Map<String, String> keys = content.keys();
         if (!isProperties(content.file()) || keys == null) return Map.of(CONTENT, ServedText.of(content));
-        Map<String, String> written = new LinkedHashMap<>(keys);
-        // Names of an earlier release that the centre adds for its own programs.
-        written.keySet().removeIf(key -> content.layers().stream()
-                .noneMatch(layer -> layer.keys() != null && layer.keys().containsKey(key)));
+        Map<String, String> written = new LinkedHashMap<>();
+        // A key that is in no layer is a legacy alias, which only Attune's own clients get.
+        for (String key : keys.keySet())
+            for (FileLayer layer : content.layers()) {
+                String value = layer.keys() == null ? null : layer.keys().get(key);
+                if (value != null) written.putIfAbsent(key, ServedText.fill(layer, value));
+            }
         return written;
     }
 

@@ -149,7 +149,7 @@ final class EnvironmentRoutes implements Routes {
                     .put("version", Long.toString(found.revision()))
                     .putNull("state");
             ArrayNode all = environment.putArray("propertySources");
-            for (PropertySources.Source each : found.sources()) {
+            for (PropertySources.Source each : found.sources(false)) {
                 ObjectNode source = all.addObject().put("name", each.name()).putObject("source");
                 each.keys().forEach(source::put);
             }
@@ -167,7 +167,7 @@ final class EnvironmentRoutes implements Routes {
                 read(request, parts.group(1), parts.group(2), label),
                 List.of("merged", file, Boolean.toString(resolved)),
                 found -> {
-                    Map<String, String> keys = MergedText.keys(found.sources(), resolved);
+                    Map<String, String> keys = MergedText.keys(found.sources(resolved), resolved);
                     return switch (parts.group(3)) {
                         case "properties" -> text(MergedText.properties(keys));
                         case "json" -> Reply.bytes(200, "application/json", Bytes.utf8(MergedText.json(keys)));
@@ -193,13 +193,13 @@ final class EnvironmentRoutes implements Routes {
                 for (ConfigUpdate files : applications)
                     for (FileContent each : files.files())
                         if (each.file().equals(path.substring(0, dot) + ending + path.substring(dot)))
-                            return text(resolved ? resolve(found, ServedText.of(each)) : ServedText.of(each));
+                            return text(resolved ? resolve(found, ServedText.of(each, true)) : ServedText.of(each));
             throw new AttuneException(ErrorCode.NOT_FOUND, "No such file: " + path);
         });
     }
 
     private static String resolve(PropertySources.Found found, String text) {
-        return new Placeholders(MergedText.keys(found.sources(), false)::get)
+        return new Placeholders(MergedText.keys(found.sources(true), false)::get)
                 .resolve(text)
                 .text();
     }

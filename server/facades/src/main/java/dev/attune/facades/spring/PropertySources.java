@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
 import dev.attune.facades.FollowedFiles;
+import dev.attune.facades.ServedText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
@@ -49,9 +50,9 @@ final class PropertySources {
      * @param shared all files of the shared application
      */
     record Found(long revision, String application, Set<String> profiles, ConfigUpdate own, ConfigUpdate shared) {
-        /** Parses the files; the source that takes precedence comes first. */
-        List<Source> sources() {
-            return ordered(application, profiles, List.of(own, shared));
+        /** Parses the files; the source that takes precedence comes first. See {@link ServedText#of(FileContent, boolean)}. */
+        List<Source> sources(boolean escaped) {
+            return ordered(application, profiles, List.of(own, shared), escaped);
         }
     }
 
@@ -97,25 +98,26 @@ final class PropertySources {
         return endings;
     }
 
-    private static List<Source> ordered(String application, Set<String> active, List<ConfigUpdate> applications) {
+    private static List<Source> ordered(
+            String application, Set<String> active, List<ConfigUpdate> applications, boolean escaped) {
         List<Source> sources = new ArrayList<>();
         for (String ending : listEndings(active))
             for (ConfigUpdate files : applications)
                 for (String name : new LinkedHashSet<>(List.of(application, SHARED)))
                     for (String suffix : SUFFIXES)
                         for (FileContent file : files.files())
-                            if (file.file().equals(name + ending + suffix)) documents(file, active, sources);
+                            if (file.file().equals(name + ending + suffix)) documents(file, active, escaped, sources);
         return sources;
     }
 
     /** Adds those documents of a file, and of what it imports, that count for these profiles; later ones win. */
-    private static void documents(FileContent file, Set<String> active, List<Source> sources) {
+    private static void documents(FileContent file, Set<String> active, boolean escaped, List<Source> sources) {
         for (FileLayer layer : file.layers()) {
             List<Part> documents = Document.of(layer).documents();
             for (int i = documents.size() - 1; i >= 0; i--) {
                 if (!documents.get(i).isFor(active)) continue;
                 Map<String, String> keys = new LinkedHashMap<>();
-                documents.get(i).keys().forEach((key, value) -> keys.put(key, filled(layer, value)));
+                documents.get(i).keys().forEach((key, value) -> keys.put(key, filled(layer, value, escaped)));
                 keys.keySet().removeIf(key -> key.startsWith("attune.import"));
                 String place = documents.size() == 1 ? "" : " (document #" + i + ")";
                 sources.add(new Source("attune:" + layer.file() + place, keys));
@@ -124,8 +126,8 @@ final class PropertySources {
     }
 
     /** A value that was sealed by this centre may be marked as Spring marks what its server is to decrypt. */
-    private static String filled(FileLayer layer, String value) {
-        String filled = layer.filled(value);
+    private static String filled(FileLayer layer, String value, boolean escaped) {
+        String filled = escaped ? layer.filled(value) : ServedText.fill(layer, value);
         return value.startsWith(SEALED_HERE) && filled.startsWith(CIPHER) ? filled.substring(CIPHER.length()) : filled;
     }
 

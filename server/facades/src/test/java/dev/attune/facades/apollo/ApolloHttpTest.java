@@ -110,4 +110,14 @@ final class ApolloHttpTest {
         assertThat(server.call("GET", "/configfiles/raw/pages/default/home", ""))
                 .contains("content=text", "title=Home");
     }
+
+    @Test
+    void secretWithADollarBrace_arrivesUnchanged(@TempDir Path directory) throws Exception {
+        try (RunningFacade open = new RunningFacade(new Apollo(), directory, Map.of("anonymous", "admin"))) {
+            open.release("vault", "application.properties", "p={secret}ab${x}cd\nq=$${y}");
+
+            assertThat(open.call("GET", "/configs/vault/default/application", ""))
+                    .contains("ab${x}cd", "$${y}");
+        }
+    }
 }

@@ -89,4 +89,16 @@ final class SpringConfigTest {
         for (String path : List.of("main/conf.d/site.conf", "conf.d/site.conf?useDefaultLabel"))
             assertThat(get("/proxy/default/" + path, "Accept", "*/*")).isEqualTo("200 listen 80");
     }
+
+    @Test
+    void secretWithADollarBrace_arrivesUnchanged() throws Exception {
+        server.release("vault", "application.properties", "p={secret}ab${x}cd\nx=1");
+
+        for (String path :
+                List.of("/vault/default", "/vault-default.properties", "/vault/default/main/application.properties"))
+            for (String query : List.of("", "?resolvePlaceholders=false"))
+                assertThat(server.call("GET", path + query, "", "X-Config-Token", "admin"))
+                        .as(path + query)
+                        .contains("ab${x}cd");
+    }
 }

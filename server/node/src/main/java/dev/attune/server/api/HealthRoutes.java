@@ -1,7 +1,9 @@
 package dev.attune.server.api;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.http.Json;
+import dev.attune.http.Pages;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -71,7 +73,9 @@ public final class HealthRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.get("/", Permission.PUBLIC, "home", request -> Reply.bytes(
-                                200, "text/html; charset=utf-8", Bytes.utf8(HOME))
+                                200,
+                                "text/html; charset=utf-8",
+                                Bytes.utf8(HOME.replace("href=\"", "href=\"" + Pages.proxyPrefix(request))))
                         .now())
                 .returns(200, "text/html")
                 .summary("What this is and where to go on, for people"));
@@ -86,7 +90,11 @@ public final class HealthRoutes implements Routes {
                 .returns(200, "text/plain")
                 .summary("Metrics in the Prometheus text format"));
         // Built on first use: routes may be mounted after this one.
-        table.add(Route.get("/openapi.json", Permission.PUBLIC, "openapi", request -> openapi(table))
+        table.add(Route.get(
+                        "/openapi.json",
+                        Permission.PUBLIC,
+                        "openapi",
+                        request -> openapi(table, Pages.proxyPrefix(request)))
                 .returns(200, "application/json")
                 .summary("This document"));
         table.add(Route.get("/attune/v1/kv.proto", Permission.PUBLIC, "grpcDefinition", request -> definition())
@@ -123,9 +131,16 @@ public final class HealthRoutes implements Routes {
         }
     }
 
-    private synchronized CompletableFuture<Reply> openapi(RouteTable table) {
+    private synchronized CompletableFuture<Reply> openapi(RouteTable table, String prefix) {
         if (document == null)
             document = CompletableFuture.supplyAsync(() -> Json.write(OpenApi.document(table.routes())));
-        return document.thenApply(json -> Reply.bytes(200, "application/json", json));
+        return document.thenApply(
+                json -> Reply.bytes(200, "application/json", prefix.isEmpty() ? json : addServer(json, prefix)));
+    }
+
+    private static Bytes addServer(Bytes document, String url) {
+        ObjectNode json = (ObjectNode) Json.tree(document);
+        json.putArray("servers").addObject().put("url", url);
+        return Json.write(json);
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.server.keyspace;
 
+import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
@@ -10,16 +11,13 @@ import dev.attune.server.state.StateHost;
 import dev.attune.store.CommandResult;
 import dev.attune.store.ResultMeter;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs reads within the memory budget. A large result is read and encoded on the threads for large results, and holds no memory while it
- * waits for them. Thread-safe.
+ * Runs reads within the memory budget. A large result is read and encoded as {@link LargeWork}, and holds no memory while it
+ * waits. Thread-safe.
  */
 final class ReadAdmission {
-    /** A result of more than this is large. */
-    static final int LARGE_BYTES = 256 << 10;
 
     // A page is this fraction of the largest read, so that two pages fit in the share as JSON.
     private static final int PAGE_DIVISOR = 4;
@@ -27,31 +25,29 @@ final class ReadAdmission {
 
     private final StateHost host;
     private final MemoryBudget memory;
-    private final Executor largeResults;
 
-    ReadAdmission(StateHost host, MemoryBudget memory, Executor largeResults) {
+    ReadAdmission(StateHost host, MemoryBudget memory) {
         this.host = host;
         this.memory = memory;
-        this.largeResults = largeResults;
     }
 
     /** Reads for a service, which limits the size of its reads itself. */
     CompletableFuture<CommandResult> read(Operation operation) {
         CommandResult read = NodeThreads.servesSmallRequests()
-                ? readIfSmall(operation, ResultMeter.upTo(LARGE_BYTES))
+                ? readIfSmall(operation, ResultMeter.upTo(LargeWork.BYTES))
                 : host.read(operation);
         if (read != null) return CompletableFuture.completedFuture(read);
-        return CompletableFuture.supplyAsync(() -> host.read(operation), largeResults);
+        return CompletableFuture.supplyAsync(() -> host.read(operation), LargeWork::execute);
     }
 
     /** Reads for a caller and completes {@code result}. The result is counted while it is built, and until the caller has encoded it. */
     void readLimited(Operation operation, boolean paged, CompletableFuture<CommandResult> result) {
-        ResultMeter meter = ResultMeter.upTo(LARGE_BYTES);
+        ResultMeter meter = ResultMeter.upTo(LargeWork.BYTES);
         CommandResult small = readIfSmall(operation, meter);
         if (small == null) {
             // A place in the queue is counted too, so that a full node refuses at once.
-            Reservation held = memory.responses().reserve((long) LARGE_BYTES * MemoryBudget.READ_WEIGHT);
-            largeResults.execute(() -> readLarge(operation, paged, held, result));
+            Reservation held = memory.responses().reserve((long) LargeWork.BYTES * MemoryBudget.READ_WEIGHT);
+            LargeWork.execute(() -> readLarge(operation, paged, held, result));
             return;
         }
         // One session can request thousands of small results.

@@ -5,6 +5,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
+import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.metrics.Histogram;
 import dev.attune.model.AttuneException;
@@ -60,7 +61,7 @@ public final class ReplicatedKeyspace implements Keyspace {
     private final WatchLoop watches;
     private final RevisionWaiters waiters;
     private final Executor readers;
-    private final Executor largeResults;
+
     private final ScheduledExecutorService timer;
     private final Quarantine quarantine;
     private final FullDiskRule room;
@@ -88,14 +89,14 @@ public final class ReplicatedKeyspace implements Keyspace {
         this.watches = watches;
         this.waiters = waiters;
         this.readers = threads.readers();
-        this.largeResults = threads.largeResults();
+
         this.timer = threads.timer();
         this.quarantine = rules.quarantine();
         this.room = rules.room();
         this.heap = rules.heap();
         this.replica = rules.replica();
         this.admission = new WriteAdmission(IN_FLIGHT_MAX, host.memory().writes());
-        this.reads = new ReadAdmission(host, host.memory(), largeResults);
+        this.reads = new ReadAdmission(host, host.memory());
         this.barrier = new SharedBarrier(
                 log, readers, replica.isReplica() ? ReplicaMonitor.TIMEOUT_MILLIS : SharedBarrier.TIMEOUT_MILLIS);
     }
@@ -123,9 +124,9 @@ public final class ReplicatedKeyspace implements Keyspace {
         Supplier<CompletableFuture<byte[]>> propose =
                 () -> new Attempt(command, encoded, repeatable).start().thenCompose(answer -> {
                     writeTimes.record(System.nanoTime() - begun);
-                    if (answer.length <= ReadAdmission.LARGE_BYTES) return CompletableFuture.completedFuture(answer);
+                    if (answer.length <= LargeWork.BYTES) return CompletableFuture.completedFuture(answer);
                     // The caller encodes a large result while it is still counted, and not on a thread of the log.
-                    return CompletableFuture.supplyAsync(() -> outcome.complete(result(answer)), largeResults)
+                    return CompletableFuture.supplyAsync(() -> outcome.complete(result(answer)), LargeWork::execute)
                             .thenApply(done -> answer);
                 });
         admit(command, encoded.length, MemoryBudget.JSON_WEIGHT, propose)
@@ -223,8 +224,8 @@ public final class ReplicatedKeyspace implements Keyspace {
             Command command, int bytes, int weight, Supplier<CompletableFuture<byte[]>> propose) {
         if (!(command instanceof Command.Mutate mutate) || !CommandCheck.readsKeys(mutate.operation()))
             return admission.run(bytes, propose);
-        long smallBytes = host.inspect(store -> store.measure(mutate, ReadAdmission.LARGE_BYTES));
-        if (smallBytes <= ReadAdmission.LARGE_BYTES) return admission.run(bytes + smallBytes, propose);
+        long smallBytes = host.inspect(store -> store.measure(mutate, LargeWork.BYTES));
+        if (smallBytes <= LargeWork.BYTES) return admission.run(bytes + smallBytes, propose);
         // This node may lag, so only the newest state can justify a refusal.
         return admission.run(bytes + smallBytes, () -> barrier.pass()
                 .thenComposeAsync(

@@ -31,6 +31,7 @@ final class HealthCodec {
                 .varint(upkeep.refusingHosts())
                 .varint(upkeep.memory().indexPercent())
                 .text(String.join(",", upkeep.memory().fullShares()))
+                .text(String.join(",", upkeep.missingKeys()))
                 .toArray();
     }
 
@@ -58,7 +59,8 @@ final class HealthCodec {
                 in.remaining() == 0 ? 0 : in.varint(Integer.MAX_VALUE),
                 in.remaining() == 0
                         ? MemberHealth.Memory.UNKNOWN
-                        : new MemberHealth.Memory(in.varint(Integer.MAX_VALUE), split(in.text())));
+                        : new MemberHealth.Memory(in.varint(Integer.MAX_VALUE), split(in.text())),
+                in.remaining() == 0 ? List.of() : split(in.text()));
     }
 
     private static Optional<List<String>> secretKeys(Decoder in) {

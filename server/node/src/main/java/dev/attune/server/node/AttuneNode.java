@@ -176,6 +176,7 @@ public final class AttuneNode implements AutoCloseable {
         core.seekLeader(options.self(peerPort(), apiPort));
         // From then on the state names the members, and knows who has left.
         ready.thenRun(() -> data.members().toFile().delete());
+        ready.thenRun(() -> secretKeys.startScanning(core));
         AdminTokenRecovery recovery = new AdminTokenRecovery(bootstrap, options.dataDirectory(), options.id());
         ready.thenRun(() -> core.threads().timer().scheduleWithFixedDelay(recovery::poll, 0, 1, TimeUnit.SECONDS));
         prepare();
@@ -406,7 +407,8 @@ public final class AttuneNode implements AutoCloseable {
                 backups.map(BackupSchedule::state).orElse(MemberHealth.Backups.NONE),
                 Optional.of(secretKeys.keys().fingerprints()),
                 restoredClients.countRefusingHosts(),
-                core.measureMemory());
+                core.measureMemory(),
+                secretKeys.missingKeys());
     }
 
     private void renewTls() throws IOException {

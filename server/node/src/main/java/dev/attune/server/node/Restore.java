@@ -169,8 +169,15 @@ public final class Restore {
         token.map(text -> TokenService.record(text, TokenRecord.RESTORE, Role.ADMIN, 0, 0))
                 .filter(record ->
                         read(store, KeyRange.key(record.revocationKey())).isEmpty())
+                .filter(record -> !isPermanentAdministrator(store, record.key()))
                 .ifPresent((TokenRecord record) -> changes.add(Operation.Put.of(record.key(), record.value())));
         return new Operation.Txn(List.of(), changes, List.of());
+    }
+
+    private static boolean isPermanentAdministrator(Store store, Bytes key) {
+        return read(store, KeyRange.key(key)).stream()
+                .map(found -> TokenRecord.of(key, found.value()))
+                .anyMatch(token -> token.role() == Role.ADMIN && token.expiresMillis() == 0);
     }
 
     /** Returns the id of the backup's cluster, followed by the latest of its own predecessors. */

@@ -1,5 +1,7 @@
 package dev.attune.server.node;
 
+import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.secrets.MissingKeyScanner;
 import dev.attune.centre.secrets.SecretKeys;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.options.NodeOptions;
@@ -13,6 +15,9 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +26,7 @@ final class SecretKeyFile {
     private static final Logger LOG = LoggerFactory.getLogger(SecretKeyFile.class);
 
     private final SecretKeys keys;
+    private volatile Optional<MissingKeyScanner> scanner = Optional.empty();
     private String lastProblem = "";
 
     private SecretKeyFile(SecretKeys keys) {
@@ -83,5 +89,16 @@ final class SecretKeyFile {
             if (!problem.equals(lastProblem)) LOG.warn("event=secret-keys-not-reloaded reason=\"{}\"", problem);
             lastProblem = problem;
         }
+    }
+
+    /** Starts to compare the keys with those that current releases need. */
+    void startScanning(NodeCore core) {
+        MissingKeyScanner started = new MissingKeyScanner(new KeyspaceClient(core.keyspace()), keys);
+        scanner = Optional.of(started);
+        core.threads().backups().scheduleWithFixedDelay(started::poll, 0, 1, TimeUnit.SECONDS);
+    }
+
+    List<String> missingKeys() {
+        return scanner.map(MissingKeyScanner::missing).orElse(List.of());
     }
 }

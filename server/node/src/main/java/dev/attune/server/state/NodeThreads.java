@@ -11,12 +11,11 @@ import java.util.function.BiFunction;
 
 /** The threads of one node besides those of the engine, the transport and the listener. */
 public final class NodeThreads implements AutoCloseable {
-    private static final long HEAP_BYTES_PER_LARGE_THREAD = 400L << 20;
 
     private final ScheduledThreadPoolExecutor timer;
     private final ExecutorService readers;
     private final ExecutorService workers;
-    private final ExecutorService largeResults;
+
     private final ScheduledExecutorService backups;
 
     public NodeThreads(String node) {
@@ -24,10 +23,8 @@ public final class NodeThreads implements AutoCloseable {
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         backups = Executors.newSingleThreadScheduledExecutor(factory("attune-backup-" + node));
         int count = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
-        readers = Executors.newFixedThreadPool(count, factory("attune-read-" + node, ReaderThread::new));
-        workers = Executors.newFixedThreadPool(count, factory("attune-work-" + node));
-        int large = (int) Math.max(1, Math.min(count, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LARGE_THREAD));
-        largeResults = Executors.newFixedThreadPool(large, factory("attune-large-results-" + node));
+        readers = Executors.newFixedThreadPool(count, factory("attune-read-" + node, SharedThread::new));
+        workers = Executors.newFixedThreadPool(count, factory("attune-work-" + node, SharedThread::new));
     }
 
     /** Short periodic work; must not block. */
@@ -45,17 +42,12 @@ public final class NodeThreads implements AutoCloseable {
         return workers;
     }
 
-    /** Returns the threads that read and encode large results. Their number limits the memory that such work takes at once. */
-    public ExecutorService largeResults() {
-        return largeResults;
-    }
-
     /** Returns whether small requests wait for the calling thread, so that it must not do large work. */
     public static boolean servesSmallRequests() {
-        return Thread.currentThread() instanceof ReaderThread || Context.isOnEventLoopThread();
+        return Thread.currentThread() instanceof SharedThread || Context.isOnEventLoopThread();
     }
 
-    /** Long work on another disk. Its thread starts when it is first needed. */
+    /** Returns the thread for long work that blocks, such as backups. */
     public ScheduledExecutorService backups() {
         return backups;
     }
@@ -67,7 +59,6 @@ public final class NodeThreads implements AutoCloseable {
         timer.shutdown();
         readers.shutdown();
         workers.shutdown();
-        largeResults.shutdown();
     }
 
     private static ThreadFactory factory(String name) {
@@ -83,8 +74,8 @@ public final class NodeThreads implements AutoCloseable {
         };
     }
 
-    private static final class ReaderThread extends Thread {
-        ReaderThread(Runnable work, String name) {
+    private static final class SharedThread extends Thread {
+        SharedThread(Runnable work, String name) {
             super(work, name);
         }
     }

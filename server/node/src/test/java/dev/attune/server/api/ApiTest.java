@@ -85,6 +85,16 @@ final class ApiTest {
     }
 
     @Test
+    void behindAPathPrefix_linksHaveThePrefix() throws Exception {
+        assertThat(node.call("GET", "/", "", "", "X-Forwarded-Prefix", "/attune")
+                        .body())
+                .contains("href=\"/attune/console/\"");
+        assertThat(node.call("GET", "/openapi.json", "", "", "X-Forwarded-Prefix", "/attune")
+                        .body())
+                .contains("\"servers\":[{\"url\":\"/attune\"}]");
+    }
+
+    @Test
     void addressInABrowser_showsWhereToGoOn() throws Exception {
         HttpResponse<String> page = node.call("GET", "/", "", "");
 

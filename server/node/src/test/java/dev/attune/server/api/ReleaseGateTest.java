@@ -294,6 +294,33 @@ final class ReleaseGateTest {
         }
     }
 
+    @Test
+    void rolloutPolicy_coversOverlaysProfilesImportsAndPlaceholders() throws Exception {
+        String env = prepare();
+        String shared = "/apps/shared/files/common.properties";
+        String user = APP + "/files/user.properties";
+        admin("PUT", env + shared, "size=1\n");
+        admin("PUT", env + shared + "/settings", "{\"public\": true}");
+        admin("PUT", env + user, "attune.import=shared/common.properties\n");
+        admin("PUT", env + APP + "/files/derived.properties", "size=${base}\n");
+        admin("PUT", env + APP + "/files/base.properties", "base=1\n");
+        admin("PUT", env + shared + "/settings", "{}");
+        impose(env, "policy");
+
+        for (Call write : List.of(
+                new Call("PUT", FILE + "?cluster=east", "size: 99\n"),
+                new Call("PUT", FILE, "size: 2\n---\nspring.config.activate.on-profile: prod\nsize: 99\n"),
+                new Call("PUT", shared, "size=99\n"),
+                new Call("PUT", shared + "?cluster=east", "size=99\n"),
+                new Call("PUT", user, "attune.import=app.yaml\n"),
+                new Call("PUT", APP + "/files/base.properties/keys/base", "99"),
+                new Call("DELETE", APP + "/files/base.properties", "")))
+            assertThat(send(env, write).body()).as("%s", write).contains("rollout policy careful");
+
+        admin("PUT", env + FILE + "?cluster=east", "size: 2\nother: 99\n");
+        admin("PUT", env + shared, "size=1\nother=99\n");
+    }
+
     private String value(String env) throws Exception {
         return admin("GET", env + APP + "/effective?instance=i1", "")
                 .findValue("value")

@@ -234,6 +234,17 @@ final class SecretHandlingTest {
         }
     }
 
+    @Test
+    void purge_namesARollbackWithTheSameContent() throws Exception {
+        String file = "copies/apps/a/files/a.yaml";
+        ok("PUT", file, "password: hunter2\n");
+        ok("PUT", file, YAML);
+        ok("POST", file + "/rollback?to=1", "");
+
+        assertThat(json(ok("DELETE", file + "/releases/1", "")).path("sameContent"))
+                .hasToString("[3]");
+    }
+
     private HttpResponse<String> call(String method, String path, String body) throws Exception {
         return node.call(method, ENVS + path, node.administrator(), body);
     }

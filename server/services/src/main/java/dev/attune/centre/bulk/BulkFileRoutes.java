@@ -76,8 +76,7 @@ public final class BulkFileRoutes implements Routes {
                         FileRequests.coordinate(request),
                         Long.parseLong(release),
                         FileRequests.message(request))
-                .thenApply(
-                        revision -> Reply.json(200, new PurgeResponse(revision)).revision(revision));
+                .thenApply(purged -> Reply.json(200, purged).revision(purged.revision()));
     }
 
     private CompletableFuture<Reply> search(Request request) {

@@ -3,6 +3,7 @@ package dev.attune.centre.bulk;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.files.PurgeResponse;
 import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.api.transfer.SearchResponse;
@@ -61,7 +62,7 @@ public final class BulkFileService {
     }
 
     /** Deletes one release that no instance gets; completes with the revision. */
-    public CompletableFuture<Long> purge(Principal caller, Coordinate file, long release, String reason) {
+    public CompletableFuture<PurgeResponse> purge(Principal caller, Coordinate file, long release, String reason) {
         caller.require(file, Verb.ADMIN);
         return retention.purge(caller.name(), file, release, reason);
     }

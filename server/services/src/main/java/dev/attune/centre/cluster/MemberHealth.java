@@ -31,6 +31,7 @@ public record MemberHealth(
      * @param certificateEndsMillis when the first of its certificates ends; 0 without any
      * @param secretKeys the fingerprints of its encryption keys; empty when unknown
      * @param refusingHosts the number of hosts whose clients refuse this restored cluster
+     * @param missingKeys the IDs of the encryption keys that current releases need and it lacks
      */
     public record Upkeep(
             long clockMillis,
@@ -39,10 +40,11 @@ public record MemberHealth(
             Backups backups,
             Optional<List<String>> secretKeys,
             int refusingHosts,
-            Memory memory) {
+            Memory memory,
+            List<String> missingKeys) {
         /** For a witness, or a version that does not report its encryption keys. */
         public Upkeep(long clockMillis, String notReady, long certificateEndsMillis, Backups backups) {
-            this(clockMillis, notReady, certificateEndsMillis, backups, Optional.empty(), 0, Memory.UNKNOWN);
+            this(clockMillis, notReady, certificateEndsMillis, backups, Optional.empty(), 0, Memory.UNKNOWN, List.of());
         }
 
         /** The value of {@code notReady} while a member recovers its log and has no vote. */

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -180,7 +179,11 @@ public final class FileJson {
 
     private static DiffResponse.Line line(LineDiff.Line line) {
         return new DiffResponse.Line(
-                line.kind().name().toLowerCase(Locale.ROOT),
+                switch (line.kind()) {
+                    case SAME -> "same";
+                    case REMOVED -> "removed";
+                    case ADDED -> "added";
+                },
                 line.before() > 0 ? line.before() : null,
                 line.after() > 0 ? line.after() : null,
                 line.text());

@@ -303,7 +303,8 @@ public final class FileService {
             long older = from > 0 ? from : after.release().parent();
             CompletableFuture<Optional<FileView>> before = older == 0
                     ? CompletableFuture.completedFuture(Optional.empty())
-                    : read(caller, file, older, level).thenApply(Optional::of);
+                    : read(caller, file, older, ReadLevel.atLeast(after.revision()))
+                            .thenApply(Optional::of);
             return before.thenApplyAsync(view -> ReleaseDiff.between(file, older, view, after), writes.workers());
         });
     }

@@ -22,6 +22,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.http.memory.LargeWork;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -90,7 +91,7 @@ public final class FileWrites {
             Keyspace keyspace, Clock clock, int textBytesMax, Secrets secrets, Executor workers, PolicyTexts policies) {
         this.policies = policies;
         this.reads = new KeyspaceClient(keyspace);
-        this.workers = workers;
+        this.workers = LargeWork.executorFor(0, workers);
         this.clock = clock;
         this.audit = new Audit(clock);
         this.secrets = secrets;
@@ -148,7 +149,8 @@ public final class FileWrites {
         return snapshot -> parsed.computeIfAbsent(
                 snapshot.format(),
                 format -> CompletableFuture.supplyAsync(
-                        () -> parseAndEncrypt(snapshot.file(), format, content), workers));
+                        () -> parseAndEncrypt(snapshot.file(), format, content),
+                        LargeWork.executorFor(content.size(), workers)));
     }
 
     /** Returns a write path on another keyspace. It shares no cache with this one. */

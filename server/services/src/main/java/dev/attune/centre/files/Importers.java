@@ -19,7 +19,6 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -111,31 +110,23 @@ final class Importers {
     private CompletableFuture<Void> application(Search search, String application) {
         KeyRange pointers = FileKeys.pointers(search.file.environment(), application);
         return reads.range(pointers, search.level).thenCompose(found -> {
-            List<Coordinate> files = new ArrayList<>();
-            List<Bytes> releases = new ArrayList<>();
+            CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
             for (KeyValue each : found) {
                 Coordinate at = FileKeys.parse(each.key()).file();
                 Bytes text = search.instead.get(at);
                 if (text != null) look(search, at, Format.of(at.file()), text);
                 // A reader in another cluster has a file of its own.
                 else if (!at.equals(search.file) && mayRead(at, search.file))
-                    for (long number : Pointer.decode(each).served()) {
-                        files.add(at);
-                        releases.add(FileKeys.release(at, number));
-                    }
+                    for (long number : Pointer.decode(each).served())
+                        all = all.thenCompose(done -> reads.one(FileKeys.release(at, number), search.level))
+                                .thenAccept(stored -> stored.map(StoredRelease::decode)
+                                        .ifPresent(release -> look(
+                                                search,
+                                                at,
+                                                release.formatOf(at.file()),
+                                                release.release().text())));
             }
-            return reads.keys(releases, search.level).thenAccept(texts -> {
-                for (int i = 0; i < files.size(); i++) {
-                    KeyValue stored = texts.get(i);
-                    if (stored == null) continue;
-                    StoredRelease release = StoredRelease.decode(stored);
-                    look(
-                            search,
-                            files.get(i),
-                            release.formatOf(files.get(i).file()),
-                            release.release().text());
-                }
-            });
+            return all;
         });
     }
 

@@ -55,21 +55,25 @@ final class ReferenceBinder {
         try {
             ReferenceResolver resolver = new ReferenceResolver(snapshot.file(), text);
             if (!resolver.isNeeded()) return CompletableFuture.completedFuture(TxnAttachments.NOTHING);
-            return provide(resolver, snapshot, pending, new ArrayList<>());
+            return provide(resolver, snapshot, pending, new ArrayList<>(), new LayerMeter());
         } catch (AttuneException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     private CompletableFuture<TxnAttachments> provide(
-            ReferenceResolver resolver, FileSnapshot snapshot, Pending pending, List<Compare> compares) {
+            ReferenceResolver resolver,
+            FileSnapshot snapshot,
+            Pending pending,
+            List<Compare> compares,
+            LayerMeter meter) {
         Iterator<FileName> missing = resolver.missing().iterator();
         if (!missing.hasNext())
             return CompletableFuture.completedFuture(new TxnAttachments(resolver.bind(), compares, List.of()));
         FileName name = missing.next();
         return layer(snapshot.file(), snapshot.level(), name, pending, compares).thenCompose(layer -> {
-            resolver.provide(name, layer.orElse(null));
-            return provide(resolver, snapshot, pending, compares);
+            resolver.provide(name, layer.map(meter::count).orElse(null));
+            return provide(resolver, snapshot, pending, compares, meter);
         });
     }
 
@@ -131,7 +135,8 @@ final class ReferenceBinder {
         });
     }
 
-    private CompletableFuture<Optional<Layer>> released(Coordinate place, Pointer pointer) {
+    /** Reads the current release of a file. */
+    CompletableFuture<Optional<Layer>> released(Coordinate place, Pointer pointer) {
         Bytes key = FileKeys.release(place, pointer.stable());
         return reads.one(key, ReadLevel.STALE).thenApply(found -> found.map(each -> layer(place, each)));
     }

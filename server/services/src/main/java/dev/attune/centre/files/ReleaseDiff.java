@@ -2,6 +2,9 @@ package dev.attune.centre.files;
 
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Format;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.diff.LineDiff;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What differs between two releases of a file.
@@ -20,6 +24,9 @@ import java.util.function.Supplier;
  */
 public record ReleaseDiff(
         long from, long to, List<LineDiff.Line> lines, Supplier<List<KeyDiff.Entry>> keys, long revision) {
+    // The strings and the record of a line, and its JSON.
+    private static final int LINE_BYTES = 200;
+
     public ReleaseDiff {
         lines = List.copyOf(lines);
     }
@@ -29,7 +36,7 @@ public record ReleaseDiff(
         return new ReleaseDiff(
                 from,
                 release.number(),
-                LineDiff.between(before.map(ReleaseDiff::describe).orElse(""), describe(after)),
+                compareLines(before.map(ReleaseDiff::describe).orElse(""), describe(after)),
                 () -> KeyDiff.between(
                         before.flatMap(view -> view.keys(file.file())).orElse(Map.of()),
                         after.keys(file.file()).orElse(Map.of())),
@@ -41,5 +48,20 @@ public record ReleaseDiff(
         return view.format() == Format.BINARY
                 ? "binary, " + release.text().size() + " bytes, SHA-256 " + release.sha256()
                 : TextFile.shown(release.text());
+    }
+
+    /** Compares two contents, or fails with {@code TOO_LARGE} if the heap is too small for their number of lines. */
+    public static List<LineDiff.Line> compareLines(String before, String after) {
+        long lines = Stream.of(before, after)
+                .flatMapToInt(String::chars)
+                .filter(c -> c == '\n')
+                .count();
+        long max = MemoryBudget.ofHeap().responses().limit() / LINE_BYTES;
+        if (lines > max)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The two releases have " + lines + " lines, and this node compares up to " + max
+                            + " (derived from ATTUNE_HEAP). Download both releases and compare them locally.");
+        return LineDiff.between(before, after);
     }
 }

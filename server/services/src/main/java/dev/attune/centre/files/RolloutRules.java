@@ -1,12 +1,18 @@
 package dev.attune.centre.files;
 
+import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.GuardTexts;
 import dev.attune.centre.policies.PolicyFiles;
 import dev.attune.centre.policies.PolicyRollout;
 import dev.attune.config.format.Document;
-import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.Part;
+import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
+import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.resolve.Layer;
+import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -14,19 +20,24 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.tuning.policy.Policy;
 import dev.attune.tuning.policy.RolloutPolicy;
 import dev.attune.tuning.policy.TuningPolicy;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which changes go by a rollout policy: those in which a key that the policy names is another than in the release
- * before. Callable from any thread; never blocks.
+ * Finds the rollout policy that a change must follow. A policy covers its keys in the changed file, and the values that the instances of
+ * its application get for them. Callable from any thread; never blocks.
  */
 final class RolloutRules {
     private final FileWrites writes;
@@ -57,39 +68,121 @@ final class RolloutRules {
     /** The policy that the change of a file goes by: the most careful one of those that name a key which it changes. */
     CompletableFuture<Optional<PolicyRollout>> of(FileSnapshot snapshot, Format format, @Nullable Bytes text) {
         Coordinate file = snapshot.file();
-        return policies.of(file.environment(), file.application(), file.cluster(), snapshot.level())
+        // A file that ever had settings may have been public, so other applications may import it.
+        return writes.keyspaceClient()
+                .one(
+                        FileSettings.key(file.environment(), file.application(), file.file()),
+                        ReadLevel.atLeast(snapshot.revision()))
+                .thenCompose(settings -> policies.findAll(
+                        file.environment(),
+                        Optional.of(file.application()).filter(own -> settings.isEmpty()),
+                        snapshot.level()))
                 .thenCompose(found -> {
-                    List<Policy> all =
-                            found.stream().map(PolicyFiles.Found::policy).toList();
-                    if (all.stream().noneMatch(RolloutPolicy.class::isInstance))
+                    if (found.stream().noneMatch(each -> each.policy() instanceof RolloutPolicy))
                         return CompletableFuture.completedFuture(Optional.empty());
-                    Map<String, String> after = keys(file, format, text == null ? Bytes.EMPTY : text);
-                    return readCurrentKeys(snapshot).thenApply(before -> byMostCareful(all, changed(before, after)));
+                    Optional<Document> content = Optional.ofNullable(text).map(bytes -> parse(file, format, bytes));
+                    return bind(snapshot, content)
+                            .thenCompose(next -> findByValues(snapshot, next, found))
+                            .thenCombine(findByContent(snapshot, content, found), (some, one) -> Stream.concat(
+                                            some.stream(), one.stream())
+                                    .max(careful()));
                 });
     }
 
-    private CompletableFuture<Map<String, String>> readCurrentKeys(FileSnapshot snapshot) {
+    /** An invalid content has no keys here; its validation refuses it. */
+    private static Document parse(Coordinate file, Format format, Bytes content) {
+        try {
+            return Document.stored(file.file(), format, content);
+        } catch (InvalidDocumentException e) {
+            return Document.stored(file.file(), Format.BINARY, content);
+        }
+    }
+
+    private CompletableFuture<Optional<Layer>> bind(FileSnapshot snapshot, Optional<Document> content) {
+        if (content.isEmpty()) return CompletableFuture.completedFuture(Optional.empty());
+        Map<String, String> keys = Objects.requireNonNullElse(content.get().keys(), Map.of());
+        return new ReferenceBinder(writes.keyspaceClient())
+                .of(snapshot, content.get(), ReferenceBinder.Pending.NOTHING)
+                // It may refer to a file of the same change. The unresolved reference then counts as a new value.
+                .exceptionally(unresolved -> TxnAttachments.NOTHING)
+                .thenApply(bound ->
+                        Optional.of(FileRequests.checked(() -> ReferenceBinder.layer(snapshot.file(), keys, bound))));
+    }
+
+    /** Compares the values that instances get, one application at a time. */
+    private CompletableFuture<List<PolicyRollout>> findByValues(
+            FileSnapshot snapshot, Optional<Layer> next, List<PolicyFiles.Found> found) {
+        List<PolicyRollout> required = new ArrayList<>();
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+        List<String> applications = found.stream()
+                .filter(each -> each.policy() instanceof RolloutPolicy)
+                .map(each -> each.file().application())
+                .distinct()
+                .toList();
+        for (String application : applications)
+            all = all.thenCompose(done -> {
+                EffectiveChange change = new EffectiveChange(writes.keyspaceClient(), writes.secrets(), snapshot, next);
+                return change.load(application).thenRun(() -> {
+                    Set<String> clusters = new TreeSet<>(Set.of(snapshot.file().cluster()));
+                    if (clusters.contains(Coordinate.DEFAULT_CLUSTER)) clusters.addAll(change.clusters());
+                    for (String cluster : clusters) {
+                        List<Policy> active = selectPolicies(found, application, cluster);
+                        Set<String> keys = change.findChangedKeys(application, cluster, key -> active.stream()
+                                .anyMatch(each -> each instanceof RolloutPolicy policy && policy.matches(key)));
+                        byMostCareful(active, new TreeSet<>(keys)).ifPresent(required::add);
+                    }
+                });
+            });
+        return all.thenApply(done -> required);
+    }
+
+    /** Compares the file's own keys, including those for Spring profiles, which only clients resolve. */
+    private CompletableFuture<Optional<PolicyRollout>> findByContent(
+            FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
         Coordinate file = snapshot.file();
         long current = snapshot.pointer().map(Pointer::stable).orElse(0L);
-        if (current == 0) return CompletableFuture.completedFuture(Map.of());
-        return writes.readRelease(snapshot, current)
-                .thenApply(stored -> keys(
-                        file, stored.formatOf(file.file()), stored.release().text()));
-    }
-
-    private static NavigableSet<String> changed(Map<String, String> before, Map<String, String> after) {
-        NavigableSet<String> changed = new TreeSet<>();
-        before.forEach((key, value) -> {
-            if (!Objects.equals(value, after.get(key))) changed.add(key);
+        CompletableFuture<Optional<Document>> released = current == 0
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : writes.readRelease(snapshot, current)
+                        .thenApply(stored -> Optional.of(parse(
+                                file,
+                                stored.formatOf(file.file()),
+                                stored.release().text())));
+        return released.thenApply(old -> {
+            // A new or deleted overlay changes only the values that differ from the default.
+            boolean profilesOnly = old.isEmpty() || content.isEmpty();
+            Map<ProfileKey, String> before = listValues(file, old, profilesOnly);
+            Map<ProfileKey, String> after = listValues(file, content, profilesOnly);
+            return byMostCareful(
+                    selectPolicies(found, file.application(), file.cluster()),
+                    Stream.concat(before.keySet().stream(), after.keySet().stream())
+                            .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+                            .map(ProfileKey::key)
+                            .collect(Collectors.toCollection(TreeSet::new)));
         });
-        after.keySet().stream().filter(key -> !before.containsKey(key)).forEach(changed::add);
-        return changed;
     }
 
-    /** With secret values in the clear: sealed anew, one is another text and the same value. */
-    private Map<String, String> keys(Coordinate file, Format format, Bytes text) {
-        return Documents.findKeys(file.file(), format, writes.secrets().decryptForChecks(file, format, text))
-                .orElse(Map.of());
+    private record ProfileKey(String profiles, String key) {}
+
+    private Map<ProfileKey, String> listValues(Coordinate file, Optional<Document> content, boolean profilesOnly) {
+        Map<ProfileKey, String> values = new HashMap<>();
+        for (Part part : content.map(Document::documents).orElse(List.of())) {
+            if (profilesOnly && part.isForAll()) continue;
+            String profiles = String.valueOf(part.profiles());
+            part.keys()
+                    .forEach((key, value) -> values.put(
+                            new ProfileKey(profiles, key), writes.secrets().decryptToCompare(file, value)));
+        }
+        return values;
+    }
+
+    /** The policies of the default overlay apply in every overlay. */
+    private static List<Policy> selectPolicies(List<PolicyFiles.Found> found, String application, String cluster) {
+        return found.stream()
+                .filter(each -> each.file().application().equals(application)
+                        && Lookup.order(cluster, "").contains(each.file().cluster()))
+                .map(PolicyFiles.Found::policy)
+                .toList();
     }
 
     private static Optional<PolicyRollout> byMostCareful(List<Policy> all, NavigableSet<String> changed) {

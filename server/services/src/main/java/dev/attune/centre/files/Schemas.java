@@ -10,6 +10,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.http.memory.LargeWork;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
@@ -86,6 +87,8 @@ final class Schemas {
                     StoredRelease stored = StoredRelease.decode(found.orElseThrow());
                     FileSchema schema =
                             FileSchema.of(place.file(), stored.release().text());
+                    // Only one large schema stays compiled.
+                    if (stored.release().text().size() > LargeWork.BYTES) compiled.clear();
                     compiled.put(pointer.sha256(), schema);
                     return schema;
                 });

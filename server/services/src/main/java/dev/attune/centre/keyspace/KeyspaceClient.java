@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyspaceClient {
     // The store takes at most 128 operations in one transaction.
     private static final int BATCH = 64;
-    private static final int LARGE_VALUES = 8;
+    private static final int LARGE_VALUES = 4;
 
     private final Keyspace keyspace;
 

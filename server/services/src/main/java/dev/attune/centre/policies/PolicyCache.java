@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 /** Texts of releases, and the policies in them, read once: releases never change. Safe for all threads. */
 public final class PolicyCache {
     private static final int KEPT_MAX = 512;
+    private static final int CACHED_RELEASE_BYTES_MAX = 16 << 10;
 
     private final KeyspaceClient reads;
     private final PolicyTexts texts;
@@ -51,7 +52,7 @@ public final class PolicyCache {
             Release read = found.map(each -> StoredRelease.decode(each).release())
                     .orElseThrow(() -> new AttuneException(
                             ErrorCode.NOT_FOUND, "There is no release " + number + " of " + file + "."));
-            releases.put(key, read);
+            if (read.text().size() <= CACHED_RELEASE_BYTES_MAX) releases.put(key, read);
             return read;
         });
     }

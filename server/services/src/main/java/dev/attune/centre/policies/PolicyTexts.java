@@ -91,6 +91,11 @@ public final class PolicyTexts {
         return KeyRange.prefix(SystemKeys.of(SOURCES + environment + "/" + application + "/" + cluster + "/"));
     }
 
+    /** Returns the notes below a path, such as {@code ENVIRONMENT/} or {@code ENVIRONMENT/APPLICATION/}. */
+    static KeyRange sourcesBelow(String path) {
+        return KeyRange.prefix(SystemKeys.of(SOURCES + path));
+    }
+
     /** The file that a note is about. */
     public static Coordinate source(Bytes key) {
         String[] parts = key.toUtf8().substring(1 + SOURCES.length()).split("/", -1);

@@ -7,6 +7,7 @@ import dev.attune.api.promotion.PromoteResponse;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.files.FileJson;
 import dev.attune.centre.files.FileView;
+import dev.attune.centre.files.ReleaseDiff;
 import dev.attune.centre.files.TunedKey;
 import dev.attune.centre.promotion.FilePairReader.Side;
 import dev.attune.centre.secrets.Secrets;
@@ -166,7 +167,7 @@ final class FileComparison {
 
     private List<String> listChangedLines() {
         if (promotion != null || from == null) return List.of();
-        return LineDiff.between(to == null ? "" : Secrets.mask(to.text()), Secrets.mask(from.text())).stream()
+        return ReleaseDiff.compareLines(to == null ? "" : Secrets.mask(to.text()), Secrets.mask(from.text())).stream()
                 .filter(line -> line.kind() != LineDiff.Kind.SAME)
                 .map(line -> (line.kind() == LineDiff.Kind.ADDED ? "+" : "-") + line.text())
                 .toList();

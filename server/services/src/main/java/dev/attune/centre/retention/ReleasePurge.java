@@ -1,5 +1,6 @@
 package dev.attune.centre.retention;
 
+import dev.attune.api.files.PurgeResponse;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.files.ReleaseOutcome;
 import dev.attune.centre.files.ReleaseOutcomes;
@@ -15,6 +16,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Release;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
@@ -24,6 +26,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Deletes one release that no instance gets, and its copy in the changes that released it. Thread-safe. */
 final class ReleasePurge {
+    private static final int PAGE_RELEASES = 100;
+
     private final KeyspaceClient reads;
     private final Audit audit;
 
@@ -32,9 +36,9 @@ final class ReleasePurge {
         this.audit = audit;
     }
 
-    /** Completes with the revision of the deletion. */
-    CompletableFuture<Long> run(String who, Coordinate file, long number, String reason) {
+    CompletableFuture<PurgeResponse> run(String who, Coordinate file, long number, String reason) {
         Bytes key = FileKeys.release(file, number);
+        List<Long> sameContent = new ArrayList<>();
         return reads.keys(List.of(FileKeys.pointer(file), key), ReadLevel.LINEARIZABLE)
                 .thenCompose(found -> {
                     KeyValue pointer = found.get(0);
@@ -45,6 +49,8 @@ final class ReleasePurge {
                     requireUnused(file, Pointer.decode(pointer), number);
                     StoredRelease stored = StoredRelease.decode(release);
                     return requireNotQueued(file, Pointer.decode(pointer), stored)
+                            .thenCompose(free ->
+                                    findEqualReleases(file, Pointer.decode(pointer), stored.release(), sameContent))
                             .thenCompose(
                                     free -> findCopies(file, stored.release().text()))
                             .thenCompose(writes -> {
@@ -55,7 +61,7 @@ final class ReleasePurge {
                             });
                 })
                 .thenApply(done -> {
-                    if (done.succeeded()) return done.revision();
+                    if (done.succeeded()) return new PurgeResponse(done.revision(), sameContent);
                     throw new AttuneException(ErrorCode.CONFLICT, file + " was modified concurrently. Try again.");
                 });
     }
@@ -104,5 +110,20 @@ final class ReleasePurge {
                     }
                     return all.thenApply(done -> deletes);
                 });
+    }
+
+    /** Collects the other releases with this content, such as rollbacks to it. */
+    private CompletableFuture<Void> findEqualReleases(
+            Coordinate file, Pointer pointer, Release purged, List<Long> found) {
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+        for (long from = 1; from <= pointer.latest(); from += PAGE_RELEASES) {
+            var page = FileKeys.releases(file, from, from + PAGE_RELEASES);
+            all = all.thenCompose(done -> reads.each(page, PAGE_RELEASES, ReadLevel.STALE, each -> {
+                Release other = StoredRelease.decode(each).release();
+                if (other.number() != purged.number() && other.sha256().equals(purged.sha256()))
+                    found.add(other.number());
+            }));
+        }
+        return all;
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.centre.retention;
 
+import dev.attune.api.files.PurgeResponse;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -38,10 +39,10 @@ public final class ReleaseRetention {
     }
 
     /**
-     * Deletes one release and completes with the revision. Fails with {@code NOT_FOUND}, and with {@code
+     * Deletes one release. Fails with {@code NOT_FOUND}, and with {@code
      * FAILED_PRECONDITION} when instances get it.
      */
-    public CompletableFuture<Long> purge(String who, Coordinate file, long release, String reason) {
+    public CompletableFuture<PurgeResponse> purge(String who, Coordinate file, long release, String reason) {
         return new ReleasePurge(reads, audit).run(who, file, release, reason);
     }
 

@@ -81,6 +81,10 @@ public final class Secrets {
     public Document encrypt(Coordinate file, Format format, Bytes content) {
         AtomicInteger size = new AtomicInteger();
         return SecretMarks.encrypt(file.file(), format, content, plaintext -> {
+            if (plaintext.contains(SecretSyntax.MASK))
+                throw new AttuneException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "A secret contains the mask " + SecretSyntax.MASK + " (expected: the real value)");
             String encrypted = sealed(file, plaintext);
             // An encrypted value is much longer than its mark, so the limit is checked as they are made.
             if (size.addAndGet(encrypted.length()) > Release.TEXT_BYTES_MAX)
@@ -111,6 +115,12 @@ public final class Secrets {
             keys.require(encrypted.group(1));
             return cipher.decrypt(file.environment(), encrypted).orElse(encrypted.group());
         });
+    }
+
+    /** Returns a value in plaintext as far as this node can decrypt it, because equal secrets have different ciphertexts. */
+    public String decryptToCompare(Coordinate file, String value) {
+        return replace(value, encrypted -> cipher.decrypt(file.environment(), encrypted)
+                .orElse(encrypted.group()));
     }
 
     /** Returns the content as a caller with these permissions may see it. Fails as {@link #reveal} does. */

@@ -1,5 +1,6 @@
 package dev.attune.centre.subscribe;
 
+import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
@@ -9,10 +10,8 @@ import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,19 +21,13 @@ import org.jspecify.annotations.Nullable;
 final class FileCache {
     private static final int LARGE_DIVISOR = 8;
     private static final int UPDATE_FACTOR = 2;
-    private static final long IDLE_SECONDS = 10;
 
     private final MemoryShare share;
     private final Reservation held;
     // Weak, so that a slot whose owner is gone needs no release. In access order.
     private final Map<Reference<?>, Usage> usages = new LinkedHashMap<>(16, 0.75f, true);
     private final ReferenceQueue<Slot<?>> collected = new ReferenceQueue<>();
-    private final Executor largeWork =
-            new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                Thread thread = new Thread(work, "attune-large-files");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private CompletableFuture<Void> lastLargeTask = CompletableFuture.completedFuture(null);
     private long bytes;
 
     private record Usage(WeakReference<Slot<?>> slot, long bytes) {}
@@ -44,9 +37,13 @@ final class FileCache {
         this.held = share.reservation();
     }
 
-    /** Returns the executor for work on files of this size. Large work runs on one thread, so only one such task holds memory. */
+    /** Returns the executor for work on files of this size. Large tasks run one at a time, so only one of them holds memory. */
     Executor executorFor(long parsedBytes, Executor usual) {
-        return parsedBytes > share.limit() / LARGE_DIVISOR ? largeWork : usual;
+        return parsedBytes > share.limit() / LARGE_DIVISOR ? this::executeLarge : usual;
+    }
+
+    private synchronized void executeLarge(Runnable task) {
+        lastLargeTask = lastLargeTask.exceptionally(failure -> null).thenRunAsync(task, LargeWork::execute);
     }
 
     /** Evicts values to make room for an update that is being built, or refuses it with {@code TOO_LARGE}. */

@@ -46,4 +46,8 @@ public record TimelineEntry(
             return new Origin(rollout, change, made.policy(), made.number());
         }
     }
+
+    TimelineEntry withKeys(List<KeyDiff.Entry> changed) {
+        return new TimelineEntry(atMillis, file, what, author, text, number, changed, by, outcome);
+    }
 }

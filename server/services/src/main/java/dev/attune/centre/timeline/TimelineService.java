@@ -5,14 +5,16 @@ import dev.attune.access.Verb;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.files.FileListing;
 import dev.attune.centre.files.FileService;
+import dev.attune.centre.files.FileView;
 import dev.attune.centre.files.ReleasePage;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.rollouts.RolloutService;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.change.Change;
 import dev.attune.config.diff.KeyDiff;
-import dev.attune.config.format.Documents;
-import dev.attune.config.format.Format;
+import dev.attune.http.Problems;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.rollout.plan.FileMove;
@@ -25,8 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * What happened to an application: its releases with what brought them, decisions of policies that changed nothing, and
@@ -34,10 +36,10 @@ import java.util.stream.Collectors;
  */
 public final class TimelineService {
     /** Releases that are read of a file at once. */
-    private static final int RELEASES = 21;
+    private static final int RELEASES = 20;
 
-    /** How much text of a file is compared for one page, in bytes; the rest is left to the next. */
-    private static final int COMPARED_BYTES = 2 << 20;
+    /** A page ends after the keys of this much content were compared. */
+    private static final int COMPARED_BYTES = 3 << 20;
 
     private final FileService files;
     private final ChangeService changes;
@@ -87,7 +89,8 @@ public final class TimelineService {
                                 entries.addAll(failed(moved.join(), application));
                                 return page(entries, complete, beforeMillis, limit);
                             });
-                });
+                })
+                .thenCompose(page -> new KeyComparison(caller).addKeys(page));
     }
 
     /**
@@ -98,65 +101,90 @@ public final class TimelineService {
     private record Releases(List<TimelineEntry> entries, long completeMillis) {}
 
     private CompletableFuture<Releases> releases(Principal caller, Coordinate file, long before, long beforeMillis) {
-        return files.history(caller, file, before, RELEASES, ReadLevel.LINEARIZABLE, whole -> whole)
+        return files.history(caller, file, before, RELEASES, ReadLevel.LINEARIZABLE, ReleaseSummary::of)
                 .thenCompose(history -> {
-                    List<Release> read = history.releases();
+                    List<ReleaseSummary> read = history.releases();
                     boolean more = history.before() > 0;
-                    // The oldest is only there to compare the next one with.
-                    List<Release> known = more && read.size() > 1 ? read.subList(0, read.size() - 1) : read;
-                    List<Release> wanted = known.stream()
+                    List<ReleaseSummary> wanted = read.stream()
                             .dropWhile(each -> each.timeMillis() >= beforeMillis)
                             .toList();
-                    if (more && wanted.isEmpty())
-                        return releases(
-                                caller,
-                                file,
-                                known.isEmpty()
-                                        ? history.before()
-                                        : known.get(known.size() - 1).number(),
-                                beforeMillis);
-                    List<Release> shown = ofOnePage(wanted);
-                    boolean whole = !more && shown.size() == wanted.size();
-                    long oldest = whole ? 0 : shown.get(shown.size() - 1).timeMillis();
-                    return CompletableFuture.completedFuture(new Releases(entries(file, history, shown), oldest));
+                    if (more && wanted.isEmpty()) return releases(caller, file, history.before(), beforeMillis);
+                    long oldest = more ? wanted.get(wanted.size() - 1).timeMillis() : 0;
+                    return CompletableFuture.completedFuture(new Releases(
+                            wanted.stream()
+                                    .map(each -> each.toEntry(file, history))
+                                    .toList(),
+                            oldest));
                 });
     }
 
-    private static List<Release> ofOnePage(List<Release> releases) {
-        int count = 0;
-        for (long bytes = 0; count < releases.size() && bytes < COMPARED_BYTES; count++)
-            bytes += releases.get(count).text().size();
-        return releases.subList(0, count);
-    }
-
-    private List<TimelineEntry> entries(Coordinate file, ReleasePage<Release> history, List<Release> shown) {
-        Map<Long, Release> known = history.releases().stream().collect(Collectors.toMap(Release::number, each -> each));
-        List<TimelineEntry> entries = new ArrayList<>();
-        for (Release each : shown) {
-            Release parent = known.get(each.parent());
-            List<KeyDiff.Entry> keys = parent == null && each.parent() > 0
-                    ? List.of()
-                    : KeyDiff.between(
-                            parent == null ? Map.of() : keys(file, history, parent), keys(file, history, each));
-            entries.add(new TimelineEntry(
-                    each.timeMillis(),
-                    file,
-                    each.kind().name(),
-                    each.author(),
-                    each.message(),
-                    each.number(),
-                    keys.stream().map(key -> key.mapValues(Secrets::mask)).toList(),
-                    TimelineEntry.Origin.NONE,
-                    Objects.requireNonNull(history.outcomes().get(each.number()))
-                            .state()
-                            .word()));
+    /** A release without its content, which is read only if the release is on the page. */
+    private record ReleaseSummary(long number, long timeMillis, String kind, String author, String message) {
+        static ReleaseSummary of(Release release) {
+            return new ReleaseSummary(
+                    release.number(), release.timeMillis(), release.kind().name(), release.author(), release.message());
         }
-        return entries;
+
+        TimelineEntry toEntry(Coordinate file, ReleasePage<?> history) {
+            String outcome = Objects.requireNonNull(history.outcomes().get(number))
+                    .state()
+                    .word();
+            return new TimelineEntry(
+                    timeMillis, file, kind, author, message, number, List.of(), TimelineEntry.Origin.NONE, outcome);
+        }
     }
 
-    private static Map<String, String> keys(Coordinate file, ReleasePage<Release> history, Release release) {
-        Format format = Objects.requireNonNull(history.formats().get(release.number()));
-        return Documents.findKeys(file.file(), format, release.text()).orElse(Map.of());
+    /** Adds the changed keys to the releases of one page, one release at a time, and ends the page early if they are large. */
+    private final class KeyComparison {
+        private final Principal caller;
+        private final List<TimelineEntry> done = new ArrayList<>();
+        private long comparedBytes;
+
+        KeyComparison(Principal caller) {
+            this.caller = caller;
+        }
+
+        CompletableFuture<Page> addKeys(Page page) {
+            CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+            for (TimelineEntry each : page.entries) all = all.thenCompose(earlier -> add(each));
+            return all.thenApply(last -> new Page(
+                    done,
+                    done.size() < page.entries.size()
+                            ? page.entries.get(done.size()).atMillis() + 1
+                            : page.beforeMillis));
+        }
+
+        private CompletableFuture<Void> add(TimelineEntry entry) {
+            if (comparedBytes >= COMPARED_BYTES
+                    && entry.atMillis() != done.get(done.size() - 1).atMillis())
+                return CompletableFuture.completedFuture(null);
+            if (entry.number() == 0)
+                return CompletableFuture.completedFuture(entry).thenAccept(done::add);
+            return files.read(caller, entry.file(), entry.number(), ReadLevel.STALE)
+                    .thenCompose(after -> compareWithParent(entry.file(), after))
+                    .exceptionally(failure -> {
+                        // A release may have been purged, or removed by retention.
+                        if (Problems.unwrap(failure) instanceof AttuneException known
+                                && known.code() == ErrorCode.NOT_FOUND) return List.of();
+                        throw new CompletionException(Problems.unwrap(failure));
+                    })
+                    .thenAccept(keys -> done.add(entry.withKeys(keys.stream()
+                            .map(key -> key.mapValues(Secrets::mask))
+                            .toList())));
+        }
+
+        private CompletableFuture<List<KeyDiff.Entry>> compareWithParent(Coordinate file, FileView after) {
+            long parent = after.release().parent();
+            CompletableFuture<Map<String, String>> before = parent == 0
+                    ? CompletableFuture.completedFuture(Map.of())
+                    : files.read(caller, file, parent, ReadLevel.STALE).thenApply(view -> parseKeys(file, view));
+            return before.thenApply(keys -> KeyDiff.between(keys, parseKeys(file, after)));
+        }
+
+        private Map<String, String> parseKeys(Coordinate file, FileView view) {
+            comparedBytes += view.release().text().size();
+            return view.keys(file.file()).orElse(Map.of());
+        }
     }
 
     /** Decisions that made no release; the others stand beside what they made. */

@@ -84,6 +84,27 @@ final class OperatorRecoveryTest {
     }
 
     @Test
+    void restoreWithoutTheEncryptionKeys_isReportedUntilTheyAreCopied() throws Exception {
+        AttuneNode old = start("old");
+        try (old) {
+            assertThat(attune("put prod/billing/a.properties --text v=1")).startsWith("0 ");
+            assertThat(attune("put " + FILE + " --text v={secret}x")).startsWith("0 ");
+            assertThat(attune("cluster snapshot save backup")).startsWith("0 ");
+        }
+        Restore.into(options("new"), directory.resolve("backup"));
+
+        AttuneNode restored = start("new");
+        try (restored) {
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("cluster doctor"))
+                    .startsWith("1 ")
+                    .contains("cannot decrypt"));
+            Files.move(directory.resolve("old/secret-keys"), directory.resolve("new/secret-keys"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(attune("cluster doctor")).doesNotContain("cannot decrypt"));
+        }
+    }
+
+    @Test
     @Tag("full")
     void runningApplication_switchesToARestoredClusterOnlyWhenItIsAccepted() throws Exception {
         try (AttuneNode node = start("old")) {

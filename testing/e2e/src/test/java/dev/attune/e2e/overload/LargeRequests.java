@@ -9,9 +9,11 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Encoder;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** The largest permitted requests of every protocol, by name. Thread-safe. */
@@ -30,6 +33,13 @@ final class LargeRequests {
     static final byte[] BLOB = new byte[1_000_000];
 
     private static final String APPS = "/api/v1/envs/prod/apps/";
+    private static final String DENSE = APPS + "dense";
+    // The name, start, repeated part and end of a file.
+    private static final List<List<String>> TOO_MANY_KEYS = List.of(
+            List.of("a.yaml", "a: [", "1,", "1]"),
+            List.of("a.toml", "a = [", "[],", "[]]"),
+            List.of("a.json", "[", "1,", "1]"),
+            List.of("a.xml", "<a>", "<b/>", "</a>"));
     private static final int FILE_BYTES = 1_500_000;
     private static final int SERIES = 5_000;
     private static final int STALLED_MAX = 60;
@@ -40,7 +50,7 @@ final class LargeRequests {
     private final int applications;
     private final int files;
     // The test's own heap holds the configuration of only a few clients.
-    private final Semaphore sdkClients = new Semaphore(2);
+    private final Semaphore sdkClients = new Semaphore(3);
     // Event streams that nobody reads, until the run ends.
     private final ConcurrentLinkedQueue<InputStream> stalled = new ConcurrentLinkedQueue<>();
 
@@ -58,6 +68,8 @@ final class LargeRequests {
         addKeyRequests();
         addFileRequests();
         addCompatibilityRequests();
+        addSdkWrites();
+        addParsing();
         addStreams();
     }
 
@@ -117,6 +129,7 @@ final class LargeRequests {
                         "GET",
                         APPS + application(n) + "/files/application.properties",
                         new byte[0]));
+        byName.put("effective", (node, n) -> node.get(API, APPS + application(n) + "/effective"));
         byName.put("search", (node, n) -> node.get(API, "/api/v1/search?q=absent&app=" + application(n)));
         byName.put("export", (node, n) -> node.get(API, "/api/v1/envs/prod/export?app=" + application(n)));
         byName.put(
@@ -160,6 +173,49 @@ final class LargeRequests {
                         "POST",
                         "/ofrep/v1/evaluate/flags",
                         utf8("{\"context\": {\"note\": \"" + "x".repeat(BLOB.length) + "\"}}")));
+    }
+
+    private void addSdkWrites() {
+        byName.put(
+                "sdk put",
+                (node, n) -> withSdk(node, client -> {
+                    client.kv()
+                            .put(
+                                    Bytes.utf8("largest/" + n),
+                                    Bytes.wrap(new byte[SessionProtocol.CLIENT_FRAME_BYTES_MAX - 100]))
+                            .join();
+                    acknowledged.add("largest/" + n);
+                    return Outcome.SERVED;
+                }));
+    }
+
+    /** These contents take far more memory than their size when they are parsed or compared. */
+    private void addParsing() {
+        byName.put(
+                "diff",
+                (node, n) -> node.get(API, DENSE + "/files/" + (n % 2 == 0 ? "lines.txt" : "keys.yaml") + "/diff"));
+        byName.put("timeline", (node, n) -> node.get(API, DENSE + "/timeline"));
+        byName.put("too many keys", (node, n) -> {
+            List<String> file = TOO_MANY_KEYS.get(n % TOO_MANY_KEYS.size());
+            String content =
+                    file.get(1) + file.get(2).repeat(2_000_000 / file.get(2).length()) + file.get(3);
+            int status = node.rest(API)
+                    .withHeader("Content-Type", "text/plain")
+                    .send("PUT", DENSE + "/files/" + file.get(0), utf8(content), BodyHandlers.discarding())
+                    .statusCode();
+            return status == 400 ? Outcome.REFUSED : Outcome.ofHttp(status);
+        });
+    }
+
+    static Outcome releaseDenseFiles(NodeClient node, int version) throws IOException, InterruptedException {
+        StringBuilder yaml = new StringBuilder();
+        for (int key = 0; key < 49_000; key++) yaml.append("service" + key + ": a-value-of-version-" + version + "\n");
+        var rest = node.rest(API).withHeader("Content-Type", "text/plain");
+        Outcome first =
+                NodeClient.send(rest, "PUT", DENSE + "/files/lines.txt", utf8((version + "\n").repeat(1_000_000)));
+        return first == Outcome.SERVED
+                ? NodeClient.send(rest, "PUT", DENSE + "/files/keys.yaml", utf8(yaml.toString()))
+                : first;
     }
 
     private void addStreams() {
@@ -209,7 +265,7 @@ final class LargeRequests {
     }
 
     private Outcome withSdk(NodeClient node, Function<AttuneClient, Outcome> use) throws InterruptedException {
-        sdkClients.acquire();
+        if (!sdkClients.tryAcquire(SDK_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) return Outcome.NOT_SENT;
         try (AttuneClient client = AttuneClient.builder()
                 .endpoints(node.endpoint())
                 .token(node.token())

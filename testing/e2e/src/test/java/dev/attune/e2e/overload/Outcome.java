@@ -8,12 +8,14 @@ enum Outcome {
     /** Refused because of a limit. */
     REFUSED,
     /** No leader, a timeout, or a connection that the node closed while a refused body was still being sent. */
-    UNAVAILABLE;
+    UNAVAILABLE,
+    /** The test's own heap had no room for another SDK client. */
+    NOT_SENT;
 
     static Outcome ofHttp(int status) {
         if (status / 100 == 2) return SERVED;
         if (status == 413 || status == 429) return REFUSED;
-        if (status == 503 || status == 504) return UNAVAILABLE;
+        if (status == 408 || status == 503 || status == 504) return UNAVAILABLE;
         throw new AssertionError("unexpected HTTP status " + status);
     }
 

@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
 import java.io.IOException;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,23 +26,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Overloads a cluster with the default heap and then with 128 MiB. No node may exit, and no acknowledged write may be lost. The property
- * {@code attune.overload} selects a short {@code slice} or the {@code full} size.
+ * Overloads a cluster with the default heap and then with 128 MiB. No node may exit, and no acknowledged write may be lost. It runs
+ * a short slice unless the property {@code attune.overload} is {@code full}.
  */
-@EnabledIfSystemProperty(named = "attune.overload", matches = "slice|full")
 class OverloadIT {
     private static final boolean FULL = "full".equals(System.getProperty("attune.overload"));
     private static final long SEED = Long.getLong("attune.overload.seed", 1);
-    private static final int SECONDS = Integer.getInteger("attune.overload.seconds", FULL ? 120 : 6);
-    private static final int BLOBS = FULL ? 520 : 30;
+    private static final int SECONDS = Integer.getInteger("attune.overload.seconds", 120);
+    private static final int BLOBS = Integer.getInteger("attune.overload.values", FULL ? 520 : 30);
     private static final int APPLICATIONS = FULL ? 6 : 2;
     private static final int FILES = FULL ? 10 : 1;
     private static final int CLIENTS = FULL ? 200 : 24;
-    private static final int REQUESTS_MAX = FULL ? 5_000 : 300;
+    private static final int ROUNDS_MAX = Integer.getInteger("attune.overload.rounds", FULL ? 200 : 2);
+    private static final int SMALL_HEAP_MIB = 128;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
@@ -64,22 +64,27 @@ class OverloadIT {
         Path heap = directory.resolve("heap");
         try (ServerCluster cluster = ServerCluster.prepare(3, directory, jvm(heap))) {
             List<NodeClient> nodes = connect(cluster);
-            for (int mebibytes : List.of(512, 128)) {
+            for (int mebibytes : List.of(512, SMALL_HEAP_MIB)) {
                 Files.writeString(heap, "-Xmx" + mebibytes + "m");
                 cluster.start();
                 if (acknowledged.isEmpty()) fill(nodes.get(0));
                 OverloadRun run = new OverloadRun(nodes, requests);
                 try {
-                    run.run(SEED + mebibytes, CLIENTS, Duration.ofSeconds(SECONDS), REQUESTS_MAX);
+                    run.run(SEED + mebibytes, CLIENTS, Duration.ofSeconds(SECONDS), ROUNDS_MAX);
                 } finally {
                     System.out.println("Heap " + mebibytes + " MiB, seed " + SEED + "\n" + run.report());
                     for (ServerProcess each : cluster.servers()) assertSurvived(each);
                 }
                 // In the short slice, a busy machine can starve the nodes for as long as the load lasts.
                 if (FULL)
-                    assertThat(run.smallServed())
+                    assertThat(run.countSmall(Outcome.SERVED))
                             .as("small requests served under load")
                             .isPositive();
+                assertThat(run.countSmall(Outcome.REFUSED))
+                        .as("small requests refused")
+                        .isZero();
+                if (mebibytes == SMALL_HEAP_MIB) awaitResponseToEveryKind(nodes.get(0));
+                for (NodeClient node : nodes) awaitMemoryReleased(node);
                 for (NodeClient node : nodes)
                     untilServed(() -> requests.put(node, "small/after" + mebibytes, new byte[1]));
                 for (ServerProcess each : cluster.servers()) each.kill();
@@ -87,7 +92,9 @@ class OverloadIT {
             cluster.start();
             await().atMost(TIMEOUT)
                     .ignoreExceptions()
-                    .until(() -> Set.copyOf(cluster.states()).size() == 1);
+                    .until(() -> readStateHashes(nodes).size() == 1);
+            // Equal states could still lack the end of the log.
+            for (NodeClient node : nodes) untilServed(() -> node.get(API, "/api/v1/kv/blobs/0"));
             for (NodeClient node : nodes) assertNothingLost(node);
         }
     }
@@ -120,6 +127,7 @@ class OverloadIT {
             int number = i;
             untilServed(() -> LargeRequests.release(node, number / FILES, number % FILES, 0));
         }
+        for (int version : List.of(1, 2)) untilServed(() -> LargeRequests.releaseDenseFiles(node, version));
         byte[] flags = LargeRequests.utf8(
                 "{\"flags\": {\"a\": {\"state\": \"ENABLED\", \"variants\": {\"on\": true}, \"defaultVariant\": \"on\"}}}");
         untilServed(
@@ -136,8 +144,44 @@ class OverloadIT {
     private static void assertSurvived(ServerProcess server) throws IOException {
         assertThat(Files.readString(server.log()))
                 .as("log of " + server.id())
-                .doesNotContain("OutOfMemoryError", "event=fatal");
+                .doesNotContain("java.lang.OutOfMemoryError", "OutOfDirectMemoryError", "event=fatal");
         assertThat(server.isAlive()).as(server.id() + " is running").isTrue();
+    }
+
+    /** Under load any request may time out. On its own, each must be served or refused. */
+    private void awaitResponseToEveryKind(NodeClient node) throws IOException {
+        for (var kind : requests.byName().entrySet()) {
+            await(kind.getKey())
+                    .pollDelay(Duration.ZERO)
+                    .atMost(TIMEOUT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(
+                            () -> kind.getValue().send(node, 1),
+                            outcome -> outcome == Outcome.SERVED || outcome == Outcome.REFUSED);
+            requests.closeStreams();
+        }
+    }
+
+    private static Set<String> readStateHashes(List<NodeClient> nodes) throws IOException, InterruptedException {
+        Set<String> hashes = new HashSet<>();
+        for (NodeClient node : nodes)
+            hashes.add(node.rest(API)
+                    .json("GET", "/api/v1/cluster", "")
+                    .required("stateHash")
+                    .asText());
+        return hashes;
+    }
+
+    /** A reservation that is never released would make the node refuse requests until it is restarted. */
+    private static void awaitMemoryReleased(NodeClient node) {
+        await().atMost(TIMEOUT).ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
+            String metrics = node.rest(API)
+                    .send("GET", "/metrics", new byte[0], BodyHandlers.ofString())
+                    .body();
+            for (String share : List.of("requests", "parsing", "writes", "responses", "updates"))
+                assertThat(metrics.lines().filter(line -> line.startsWith("attune_memory_used_bytes")))
+                        .contains("attune_memory_used_bytes{share=\"" + share + "\"} 0");
+        });
     }
 
     private void assertNothingLost(NodeClient node) throws IOException, InterruptedException {

@@ -31,15 +31,15 @@ final class OverloadRun {
         this.requests = requests;
     }
 
-    /** Starts no request after {@code duration}, and at most {@code countMax} large ones. */
-    void run(long seed, int clients, Duration duration, int countMax)
+    /** Starts no request after {@code duration}, and at most {@code roundsMax} of each kind. */
+    void run(long seed, int clients, Duration duration, int roundsMax)
             throws InterruptedException, ExecutionException, IOException {
         long end = System.nanoTime() + duration.toNanos();
         Random random = new Random(seed);
         // Shuffled rounds, so that even a short run sends every kind.
         List<String> names = new ArrayList<>(requests.byName().keySet());
         ConcurrentLinkedQueue<Runnable> plan = new ConcurrentLinkedQueue<>();
-        while (plan.size() < countMax) {
+        for (int round = 0; round < roundsMax; round++) {
             Collections.shuffle(names, random);
             for (String name : names) {
                 NodeClient node = nodes.get(random.nextInt(nodes.size()));
@@ -87,8 +87,8 @@ final class OverloadRun {
         sent.add(new Sent(name, outcome, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)));
     }
 
-    long smallServed() {
-        return millis(SMALL, Outcome.SERVED).length;
+    long countSmall(Outcome outcome) {
+        return millis(SMALL, outcome).length;
     }
 
     /** Returns a table: for each kind and outcome, the count and the median and longest time. */

@@ -1,5 +1,6 @@
 package dev.attune.cli.command.files;
 
+import dev.attune.api.files.PurgeResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
@@ -42,9 +43,13 @@ public final class PurgeCommand implements Callable<Integer> {
         Coordinate file = argument.file();
         String path = FileAddress.path(file, "/releases/" + release) + "&message=" + ApiRequest.encode(message);
         context.answer(
-                context.client().call(ApiRequest.of("DELETE", path)),
-                () -> "purged release " + release + " of " + FileAddress.show(file)
-                        + "; earlier revisions keep it until: attune cluster compact");
+                context.client().call(ApiRequest.of("DELETE", path), PurgeResponse.class),
+                purged -> "purged release " + release + " of " + FileAddress.show(file)
+                        + "; earlier revisions keep it until: attune cluster compact"
+                        + (purged.sameContent().isEmpty()
+                                ? ""
+                                : "\nThese releases have the same content and were not purged: "
+                                        + purged.sameContent()));
         return 0;
     }
 }

@@ -1,0 +1,66 @@
+package dev.attune.storage.revisions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.model.Bytes;
+import dev.attune.model.RequestId;
+import dev.attune.model.kv.Operation;
+import dev.attune.store.Command;
+import dev.attune.store.Store;
+import dev.attune.store.StoreOptions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The state file's cache and the retained request ids fit in a heap that is much smaller than the data. */
+@Tag("full")
+final class SmallHeapTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"values", "requests"})
+    void stateLargerThanTheHeap_isWrittenAndOpened(String load, @TempDir Path directory) throws Exception {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx40m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        SmallHeapTest.class.getName(),
+                        load,
+                        directory.toString())
+                .redirectErrorStream(true)
+                .start();
+
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        Path directory = Path.of(arguments[1]);
+        write(directory, arguments[0].equals("values"));
+        open(directory).close();
+    }
+
+    private static Store open(Path directory) throws IOException {
+        return Store.open(MvRevisionStore.open(directory, RevisionOptions.defaults()), StoreOptions.withRecentBytes(0));
+    }
+
+    private static void write(Path directory, boolean values) throws IOException {
+        try (Store store = open(directory)) {
+            for (int i = 1; i <= (values ? 6_000 : 150_000); i++) {
+                Bytes key = Bytes.utf8("k" + i);
+                Command command = values
+                        ? new Command.Mutate(
+                                null, Operation.Put.of(key, Bytes.wrap(new byte[i % 97 == 0 ? 1_000_000 : 10])))
+                        : new Command.Mutate(new RequestId(i, 1, 0), Operation.Delete.of(key));
+                store.apply(i, command);
+                if (i % 50 == 0) store.commit();
+            }
+        }
+    }
+}

@@ -63,6 +63,8 @@ public final class AttuneCli {
                         .map(code -> String.format(Locale.ROOT, "  %3d  %s", code.number(), code.meaning()))
                         .collect(Collectors.joining("%n", ORIGINS + "%nExit codes:%n", "")));
         configure(commands, terminal);
+        // A value such as @daily is not the name of a file of arguments.
+        commands.setExpandAtFiles(arguments.length > 0 && arguments[0].startsWith("@"));
         commands.setExecutionExceptionHandler((failure, command, parsed) -> fail(failure, terminal, parsed));
         int exit = commands.execute(ExecCommand.named(arguments));
         terminal.out().flush();

@@ -35,7 +35,7 @@ final class ArgumentsTest {
     @Test
     void wrongArgument_takesTwoLines() {
         assertThat(refused("get").lines()).hasSize(2);
-        assertThat(refused("get", "a/b/c", "d").lines()).hasSize(2);
+        assertThat(refused("get", "a/b/c", "d", "e").lines()).hasSize(2);
         assertThat(refused("list", "--timeout", "soon").lines()).hasSize(2);
         assertThat(refused("get", "a/b/c", "--relaese", "3"))
                 .contains("unknown option --relaese; did you mean --release?");

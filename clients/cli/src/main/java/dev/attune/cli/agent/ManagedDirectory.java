@@ -11,6 +11,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,12 +65,12 @@ public final class ManagedDirectory implements AutoCloseable {
 
     /** Returns whether an agent has written files here before. */
     public boolean isPopulated() throws IOException {
-        return !list(state.resolve(CURRENT)).isEmpty();
+        return !listFiles(state.resolve(CURRENT)).isEmpty();
     }
 
     /** Returns the names of the files whose content, mode or owner differ from {@code files}, or that are extra. */
     Set<String> findDifferences(Map<String, Bytes> files) throws IOException {
-        Set<String> different = list(state.resolve(CURRENT));
+        Set<String> different = listFiles(state.resolve(CURRENT));
         different.removeAll(files.keySet());
         for (Map.Entry<String, Bytes> each : files.entrySet()) {
             Path file = directory.resolve(each.getKey());
@@ -89,7 +91,10 @@ public final class ManagedDirectory implements AutoCloseable {
             String name = each.getKey();
             if (name.equals(STATE) || Files.isDirectory(directory.resolve(name)))
                 throw new IOException(directory.resolve(name) + " is a directory");
-            Path file = version.resolve(name);
+            if (!hasRealFolders(name))
+                throw new IOException(
+                        directory.resolve(name) + " is below a file or a symbolic link (expected: directories)");
+            Path file = createFolders(version, name);
             var secret = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
             try (FileChannel out =
                     FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), secret)) {
@@ -99,8 +104,35 @@ public final class ManagedDirectory implements AutoCloseable {
                 out.force(true);
             }
         }
-        fsync(version);
+        fsyncFolders(version, files.keySet());
         return version;
+    }
+
+    /** Returns whether each folder of a name is a directory or absent. A link could lead outside the managed directory. */
+    private boolean hasRealFolders(String name) {
+        return listFolders(directory, name).stream()
+                .allMatch(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
+                        || !Files.exists(folder, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    /** Creates the folders of a name and returns the path of the file. Fails if a folder is a link. */
+    private static Path createFolders(Path root, String name) throws IOException {
+        for (Path folder : listFolders(root, name))
+            if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) makeSearchable(Files.createDirectory(folder));
+        return root.resolve(name);
+    }
+
+    private static List<Path> listFolders(Path root, String name) {
+        List<Path> folders = new ArrayList<>();
+        for (int slash = name.indexOf('/'); slash > 0; slash = name.indexOf('/', slash + 1))
+            folders.add(root.resolve(name.substring(0, slash)));
+        return folders;
+    }
+
+    private static void fsyncFolders(Path root, Set<String> names) throws IOException {
+        Set<Path> folders = new TreeSet<>(Set.of(root));
+        for (String name : names) folders.addAll(listFolders(root, name));
+        for (Path folder : folders) fsync(folder);
     }
 
     private Path createVersion() throws IOException {
@@ -112,12 +144,25 @@ public final class ManagedDirectory implements AutoCloseable {
     /** Creates a directory that looks as this one would with {@code version}, so that relative includes work. */
     Path preview(Path version) throws IOException {
         Path preview = createVersion();
-        Set<String> staged = list(version);
-        for (String name : staged) Files.createSymbolicLink(preview.resolve(name), version.resolve(name));
-        for (String name : list(directory))
-            if (!staged.contains(name) && !name.equals(STATE) && !isLinked(name))
-                Files.createSymbolicLink(preview.resolve(name), directory.resolve(name));
+        for (String name : listFiles(version))
+            Files.createSymbolicLink(createFolders(preview, name), version.resolve(name));
+        linkUnmanaged(preview, "");
         return preview;
+    }
+
+    private void linkUnmanaged(Path preview, String folder) throws IOException {
+        for (String entry : list(directory.resolve(folder))) {
+            String name = folder + entry;
+            if (name.equals(STATE) || isLinked(name)) continue;
+            Path shown = preview.resolve(name);
+            if (Files.isDirectory(shown)
+                    || Files.isDirectory(state.resolve(CURRENT).resolve(name))) {
+                createFolders(preview, name + "/");
+                linkUnmanaged(preview, name + "/");
+            } else if (!Files.exists(shown)) {
+                Files.createSymbolicLink(shown, directory.resolve(name));
+            }
+        }
     }
 
     /**
@@ -127,12 +172,12 @@ public final class ManagedDirectory implements AutoCloseable {
     Path activate(Path version) throws IOException {
         if (!Files.exists(state.resolve(CURRENT))) switchTo(createVersion());
         Path previous = state.resolve(CURRENT).toRealPath();
-        for (String name : list(version)) {
+        for (String name : listFiles(version)) {
             Path file = directory.resolve(name);
             if (!isLinked(name) && Files.exists(file))
                 Files.copy(
                         file,
-                        previous.resolve(name),
+                        createFolders(previous, name),
                         StandardCopyOption.REPLACE_EXISTING,
                         StandardCopyOption.COPY_ATTRIBUTES);
         }
@@ -143,12 +188,15 @@ public final class ManagedDirectory implements AutoCloseable {
 
     /** Makes a version current. A link to an added or removed file dangles for a moment, like a missing file. */
     void switchTo(Path version) throws IOException {
-        for (String name : list(version)) if (!isLinked(name)) replaceLink(directory.resolve(name), linkTarget(name));
+        Set<String> names = listFiles(version);
+        for (String name : names) if (!isLinked(name)) replaceLink(createFolders(directory, name), linkTarget(name));
         replaceLink(state.resolve(CURRENT), version.getFileName());
         fsync(state);
-        for (String name : list(directory))
-            if (isLinked(name) && !Files.exists(version.resolve(name))) Files.delete(directory.resolve(name));
-        fsync(directory);
+        Set<String> earlier = list(directory);
+        for (String name : list(state))
+            if (name.startsWith(VERSION_PREFIX)) earlier.addAll(listFiles(state.resolve(name)));
+        for (String name : earlier) if (!names.contains(name) && isLinked(name)) Files.delete(directory.resolve(name));
+        fsyncFolders(directory, names);
     }
 
     /** Returns whether an agent stopped between switching the files and reloading the service. */
@@ -184,11 +232,23 @@ public final class ManagedDirectory implements AutoCloseable {
 
     private boolean isLinked(String name) throws IOException {
         Path file = directory.resolve(name);
-        return Files.isSymbolicLink(file) && Files.readSymbolicLink(file).equals(linkTarget(name));
+        return hasRealFolders(name)
+                && Files.isSymbolicLink(file)
+                && Files.readSymbolicLink(file).equals(linkTarget(name));
     }
 
     private static Path linkTarget(String name) {
-        return Path.of(STATE, CURRENT, name);
+        return Path.of("../".repeat(Path.of(name).getNameCount() - 1) + STATE, CURRENT, name);
+    }
+
+    /** Returns the names of the files of a version, with their folders. */
+    private static Set<String> listFiles(Path version) throws IOException {
+        Set<String> names = new TreeSet<>();
+        for (String name : list(version))
+            if (Files.isDirectory(version.resolve(name), LinkOption.NOFOLLOW_LINKS))
+                listFiles(version.resolve(name)).forEach(below -> names.add(name + "/" + below));
+            else names.add(name);
+        return names;
     }
 
     private static Set<String> list(Path path) throws IOException {

@@ -1,6 +1,7 @@
 package dev.attune.cli.output;
 
 import dev.attune.model.text.UrlCredentials;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,15 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, boolean
     /** Prints a message on {@code err}, without the credentials of URLs. */
     public void say(String text) {
         err.println(SafeText.of(UrlCredentials.hide(text)));
+    }
+
+    /** Asks a question, and returns whether the next line of the input is a yes. */
+    public boolean confirm(String question) throws IOException {
+        err.print(question + " [y/N] ");
+        err.flush();
+        StringBuilder answer = new StringBuilder();
+        for (int c = in.read(); c >= 0 && c != '\n'; c = in.read()) answer.append((char) c);
+        return answer.toString().strip().matches("(?i)y(es)?");
     }
 
     /** A progress line for work of {@code total} units; {@code total} is 0 when it is not known. */

@@ -85,6 +85,33 @@ final class FileAgentTest {
     }
 
     @Test
+    void filesInFolders_areCheckedAndSwitchedBesideUnmanagedFiles() throws IOException {
+        Path folder = Files.createDirectories(root.resolve("conf/conf.d"));
+        Files.writeString(folder.resolve("own.conf"), "mine");
+        start("echo $(cat conf.d/*.conf) >> '" + root.resolve("checks") + "'", null);
+
+        release(Map.of("conf.d/a.conf", "1", "x/y/b.conf", "1"));
+        assertThat(folder.resolve("a.conf")).hasContent("1");
+        release(Map.of("x/y/b.conf", "2"));
+
+        assertThat(folder.toFile().list()).containsExactly("own.conf");
+        assertThat(root.resolve("conf/x/y/b.conf")).hasContent("2");
+        assertThat(root.resolve("checks")).hasContent("1mine\nmine");
+    }
+
+    @Test
+    void folderThatIsALink_isNeverWrittenThrough() throws IOException {
+        Path outside = Files.createDirectory(root.resolve("outside"));
+        Files.createSymbolicLink(root.resolve("conf/conf.d"), outside);
+        start(null, null);
+
+        release(Map.of("conf.d/a.conf", "1"));
+
+        assertThat(outside).isEmptyDirectory();
+        assertThat(source.config().rejectedUpdate().orElseThrow().reason()).contains("symbolic link");
+    }
+
+    @Test
     void maskedSecret_isNeverWritten() {
         start(null, null);
 

@@ -29,6 +29,11 @@ final class InlineSyntax {
             return Splice.replace(text, holder.start, holder.end, nest(names, literal));
         String entry = (holder.kind == SourceNode.Kind.LIST ? "" : label.apply(names.get(0)))
                 + nest(names.subList(1, names.size()), literal);
+        return appendEntry(holder, entry);
+    }
+
+    /** Adds the text of an entry after the last one. */
+    String appendEntry(SourceNode holder, String entry) {
         if (holder.children.isEmpty()) return Splice.insert(text, holder.start + 1, entry);
         SourceNode last = holder.lastChild();
         if (!Splice.startsLine(text, last.entryStart)) return Splice.insert(text, last.end, ", " + entry);

@@ -132,6 +132,10 @@ public final class KeyEdits {
 
     /** Returns the failure for a missing key, which names the profiles that have it. */
     public static AttuneException noSuchKey(Document file, String key) {
+        Optional<String> below = file.documents().stream()
+                .flatMap(part -> part.keys().keySet().stream())
+                .filter(each -> !each.equals(key) && Splice.isWithin(each, key))
+                .findFirst();
         List<String> scopes = file.documents().stream()
                 .filter(part -> part.keys().containsKey(key) && !part.scope().isEmpty())
                 .map(Part::scope)
@@ -139,7 +143,10 @@ public final class KeyEdits {
         return new AttuneException(
                 ErrorCode.NOT_FOUND,
                 file.file() + " has no such key"
-                        + (scopes.isEmpty() ? "." : " outside these profiles: " + String.join("; ", scopes)));
+                        + (scopes.isEmpty()
+                                ? below.map(each -> ", but keys below it, such as " + each)
+                                        .orElse(".")
+                                : " outside these profiles: " + String.join("; ", scopes)));
     }
 
     /** Adds a document for all profiles before the others, or one for a profile after them. */

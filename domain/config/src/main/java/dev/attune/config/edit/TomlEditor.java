@@ -147,6 +147,9 @@ final class TomlEditor extends KeyEditor {
         SourceNode holder = findHolder(key);
         List<String> names = listMissingNames(holder, key);
         String literal = spell(value, type);
+        // A dotted name can extend the dotted names of the table, which a nested table cannot.
+        if (holder.inline && holder.kind == SourceNode.Kind.MAP)
+            return syntax.appendEntry(holder, spellPair(names, literal).stripTrailing());
         if (holder.inline) return syntax.append(holder, names, literal);
         if (holder.implicit) return appendTable(holder, key, names, literal);
         String pair = spellPair(names, literal);

@@ -34,4 +34,9 @@ public final class InvalidDocumentException extends AttuneException {
     public int column() {
         return column;
     }
+
+    /** Returns the message without the position. */
+    public String problem() {
+        return problem;
+    }
 }

@@ -45,6 +45,7 @@ public final class ReferenceResolver {
     private final List<FileName> imports;
     private final Map<FileName, Layer> known = new LinkedHashMap<>();
     private final Set<FileName> absent = new LinkedHashSet<>();
+    private final Set<FileName> assumed = new LinkedHashSet<>();
     private final Map<String, String> foreign = new LinkedHashMap<>();
     private final Set<FileName> checked = new LinkedHashSet<>();
 
@@ -117,6 +118,12 @@ public final class ReferenceResolver {
         else known.put(name, layer);
     }
 
+    /** Accepts all imports of a missing file and all references to it, for a caller who cannot read it. */
+    public void assumeValid(FileName name) {
+        absent.add(name);
+        assumed.add(name);
+    }
+
     /**
      * What each reference stands for, once nothing is missing.
      *
@@ -153,6 +160,7 @@ public final class ReferenceResolver {
 
     private void checkImport(FileName name, Deque<FileName> path) {
         if (path.contains(name)) throw importPlace(path, name).invalid("circular import: " + route(path, name));
+        if (assumed.contains(name)) return;
         Layer layer = known.get(name);
         if (layer == null) {
             boolean own = name.application().equals(file.application());
@@ -195,7 +203,7 @@ public final class ReferenceResolver {
 
     private void bindForeign(Placeholders.Written reference) {
         String name = reference.name();
-        if (SHELL_ONLY.matcher(name).lookingAt()) return;
+        if (SHELL_ONLY.matcher(name).lookingAt() || assumed.contains(target(reference))) return;
         Layer layer = known.get(target(reference));
         if (layer == null && SHELL_OR_FILE.matcher(name).lookingAt()) return;
         Map<String, String> there =

@@ -49,6 +49,7 @@ yaml ¦ a: 1¶log:¶  # why¶  days: 3¶ ¦ log.days ¦ - ¦ a: 1¶  # why¶
 yaml ¦ log:¶  a: 1¶log.b: 2¶logs: 3 ¦ log ¦ - ¦ logs: 3
 toml ¦ until = 2026-01-01 ¦ until ¦ 2027-01-01 ¦ until = 2027-01-01
 toml ¦ rate = 1e-3 # c ¦ rate ¦ 1e-4 ¦ rate = 1e-4 # c
+toml ¦ t = {a.b = 1} ¦ t.a.c ¦ 2 ¦ t = {a.b = 1, a.c = 2}
 toml ¦ n = 1 ¦ n ¦ 2_000 ¦ n = 2_000
 toml ¦ ports = [80, 81] ¦ ports[0] ¦ 8080 ¦ ports = [8080, 81]
 toml ¦ db = { size = 1 } ¦ db.max ¦ 2 ¦ db = { size = 1, max = 2 }

@@ -22,7 +22,6 @@ import dev.attune.config.release.FilePlanner;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -89,13 +88,8 @@ public final class DraftService {
     }
 
     private CompletableFuture<Bytes> readContent(Principal caller, Coordinate file, DraftRequest request) {
-        String text = request.text();
-        String base64 = request.base64();
-        if (text != null && base64 != null) throw FileRequests.invalid("text, base64: both (expected: one of them)");
-        if (text != null) return CompletableFuture.completedFuture(Bytes.utf8(text));
-        if (base64 != null)
-            return CompletableFuture.completedFuture(
-                    FileRequests.checked(() -> Bytes.wrap(Base64.getDecoder().decode(base64))));
+        Bytes given = FileRequests.decodeContent(request.text(), request.base64());
+        if (given != null) return CompletableFuture.completedFuture(given);
         return files.read(caller, file, ReadLevel.LINEARIZABLE)
                 .thenApply(view -> view.release().text());
     }

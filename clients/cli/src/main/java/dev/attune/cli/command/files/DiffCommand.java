@@ -1,7 +1,11 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.ApiValues;
+import dev.attune.api.files.DiffResponse;
+import dev.attune.api.promotion.CompareResponse;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.ComparisonText;
+import dev.attune.cli.command.support.EnvironmentPair;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
@@ -16,16 +20,23 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The {@code diff} command. */
 @Command(
         mixinStandardHelpOptions = true,
-        description = "Compare two releases of a file, or a release with a local file.")
+        description = {
+            "Compare two releases, a release with a local file, or two environments.",
+            "With TARGET, the first argument may also be ENV or ENV/APP: attune diff staging/orders prod"
+        })
 public final class DiffCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin
     FileArgument argument = new FileArgument();
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TARGET", description = "Compare with this environment.")
+    @Nullable String target;
 
     @Option(names = "--from", paramLabel = "N", description = "The older release (default: the one before --to).")
     @Nullable Long from;
@@ -48,6 +59,8 @@ public final class DiffCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (target != null)
+            return compareEnvironments(EnvironmentPair.parse(argument.address, target, argument.cluster));
         Coordinate file = argument.file();
         var api = new FileApi(context.client());
         if (keys) return byKey(file);
@@ -57,8 +70,8 @@ public final class DiffCommand implements Callable<Integer> {
             if (to != null) throw new IllegalArgumentException("--to and --file cannot be used together");
             FileApi.Content old = api.content(file, from);
             byte[] text = InputReader.read(local, context.terminal(), context.workingDirectory());
-            difference = UnifiedDiff.of(
-                    name + " release " + old.release(), textOf(old), local, InputReader.text(text, local));
+            difference =
+                    UnifiedDiff.of(name + " release " + old.release(), textOf(old), local, InputReader.describe(text));
         } else {
             FileApi.Content newer = api.content(file, to);
             long older = from != null ? from : newer.release() - 1;
@@ -71,25 +84,28 @@ public final class DiffCommand implements Callable<Integer> {
         return 0;
     }
 
+    private int compareEnvironments(EnvironmentPair environments) {
+        if (from != null || to != null || local != null)
+            throw new IllegalArgumentException("--from, --to and --file cannot be used with TARGET");
+        context.answer(context.client().get(environments.comparePath(), CompareResponse.class), ComparisonText::format);
+        return 0;
+    }
+
     private int byKey(Coordinate file) {
         if (local != null) throw new IllegalArgumentException("--keys and --file cannot be used together");
         String path = FileAddress.path(file, "/diff")
                 + (from == null ? "" : "&from=" + from)
                 + (to == null ? "" : "&to=" + to);
-        JsonNode answer = context.client().get(path);
-        context.answer(answer, () -> {
+        context.answer(context.client().get(path, DiffResponse.class), diff -> {
             Table table = Table.of("KEY", "BEFORE", "AFTER");
-            for (JsonNode each : answer.path("keys"))
-                table.row(
-                        each.path("key").asText(),
-                        each.path("before").asText(),
-                        each.path("after").asText());
+            for (var each : diff.keys())
+                table.row(each.key(), ApiValues.orEmpty(each.before()), ApiValues.orEmpty(each.after()));
             return context.show(table);
         });
         return 0;
     }
 
     private static String textOf(FileApi.Content content) {
-        return InputReader.text(content.bytes(), "release " + content.release());
+        return InputReader.describe(content.bytes());
     }
 }

@@ -1,24 +1,40 @@
 package dev.attune.cli.command.files;
 
+import dev.attune.api.files.FileResponse;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.SafeText;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
-import dev.attune.model.text.TextFile;
+import dev.attune.model.config.Coordinate;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The command {@code attune get}. */
-@Command(mixinStandardHelpOptions = true, description = "Print a file.")
+@Command(mixinStandardHelpOptions = true, description = "Print a file, or the value of one key.")
 public final class GetCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin
     FileArgument argument = new FileArgument();
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "Print only the value of this key.")
+    @Nullable String key;
+
+    @Option(names = "--profile", paramLabel = "NAME", description = "Use the document of this Spring profile.")
+    @Nullable String profile;
 
     @Option(names = "--release", paramLabel = "N", description = "Print this release (default: the current one).")
     @Nullable Long release;
@@ -36,18 +52,52 @@ public final class GetCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var api = new FileApi(context.client());
+        if (key != null) return printKey(api, key);
+        if (profile != null) throw new IllegalArgumentException("--profile needs a KEY");
         if (context.json() && !reveal) {
-            context.answer(api.get(argument.file(), release), () -> "");
+            context.answer(api.get(argument.file(), release).json(), () -> "");
             return 0;
         }
-        byte[] text = (reveal ? api.reveal(argument.file(), release) : api.content(argument.file(), release)).bytes();
+        print((reveal ? api.reveal(argument.file(), release) : api.content(argument.file(), release)).bytes());
+        return 0;
+    }
+
+    private int printKey(FileApi api, String name) {
+        Coordinate file = argument.file();
+        FileResponse found = api.describe(file, release);
+        long number = found.info().release();
+        Format format = found.format() == null ? Format.of(file.file()) : Format.parse(found.format());
+        Document document = Document.stored(
+                file.file(), format, Bytes.wrap(api.content(file, number).bytes()));
+        String value = findValue(document, name);
+        if (!SecretSyntax.findEncrypted(value).isEmpty()) {
+            if (!reveal) throw new IllegalArgumentException(name + " is a secret (expected: --reveal)");
+            boolean common =
+                    value.equals(Objects.requireNonNull(document.keys()).get(name));
+            value = common
+                    ? api.revealKey(file, number, name)
+                    : findValue(
+                            document.withContent(
+                                    Bytes.wrap(api.reveal(file, number).bytes())),
+                            name);
+        }
+        if (context.json())
+            context.answer(CliJson.object().put("key", name).put("value", value).put("release", number), () -> "");
+        else print((value + "\n").getBytes(StandardCharsets.UTF_8));
+        return 0;
+    }
+
+    private String findValue(Document document, String name) {
+        return KeyEdits.get(document, name, profile).orElseThrow(() -> KeyEdits.noSuchKey(document, name));
+    }
+
+    private void print(byte[] text) {
         if (raw || !context.terminal().interactive()) {
             context.terminal().out().write(text, 0, text.length);
             context.terminal().out().flush();
         } else {
-            context.terminal().out().print(SafeText.of(TextFile.shown(Bytes.wrap(text))));
+            context.terminal().out().print(SafeText.of(InputReader.describe(text)));
             context.terminal().out().flush();
         }
-        return 0;
     }
 }

@@ -1,12 +1,13 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.cli.source.KeyValueSource;
@@ -103,12 +104,12 @@ public final class ImportCommand implements Callable<Integer> {
         String why = message.isEmpty() ? "imported from " + source : message;
         try (var progress = context.terminal().progress("importing files", files.size())) {
             files.forEach((file, text) -> {
-                JsonNode release = api.put(file, keepSecrets(api, file, text), why, null);
-                releases.add(release);
+                ApiResponse<PublishResponse> release = api.put(file, keepSecrets(api, file, text), why, null);
+                releases.add(release.json());
                 table.row(
                         FileAddress.show(file),
-                        FileApi.release(release),
-                        release.path("revision").asLong());
+                        release.body().info().release(),
+                        release.body().info().revision());
                 progress.at(releases.size());
             });
         }

@@ -1,12 +1,13 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
-import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.output.ApiResponse;
+import dev.attune.config.edit.ValueType;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
@@ -22,16 +23,22 @@ import picocli.CommandLine.Parameters;
 public final class KeyCommands {
     private KeyCommands() {}
 
-    private static String path(Coordinate file, String key, String message) {
+    private static String path(Coordinate file, String key, String message, @Nullable String profile) {
         StringBuilder segments = new StringBuilder("/keys");
         for (String each : key.split("/", -1)) segments.append('/').append(ApiRequest.encode(each));
         String why = message.isEmpty() ? "" : "&message=" + ApiRequest.encode(message);
-        return FileAddress.path(file, segments.toString()) + why;
+        return FileAddress.path(file, segments.toString())
+                + why
+                + (profile == null ? "" : "&profile=" + ApiRequest.encode(profile));
     }
 
-    private static int told(CommandContext context, Coordinate file, JsonNode release) throws InterruptedException {
-        context.answer(release, () -> "released " + FileAddress.show(file) + " as release " + FileApi.release(release));
-        return ReleaseWarnings.of(context, file, release);
+    private static int report(CommandContext context, Coordinate file, ApiResponse<PublishResponse> release)
+            throws InterruptedException {
+        context.answer(
+                release.json(),
+                () -> "released " + FileAddress.show(file) + " as release "
+                        + release.body().info().release());
+        return ReleaseWarnings.of(context, file, release.body());
     }
 
     /** The command {@code attune set}. */
@@ -42,7 +49,10 @@ public final class KeyCommands {
         @Mixin
         FileArgument argument = new FileArgument();
 
-        @Parameters(index = "1", paramLabel = "KEY", description = "The key, as in server.port or hosts[0].name.")
+        @Parameters(
+                index = "1",
+                paramLabel = "KEY",
+                description = "The key, as in server.port or hosts[0].name. hosts[+] appends to a list.")
         String key = "";
 
         @Parameters(
@@ -70,6 +80,15 @@ public final class KeyCommands {
                 description = "The reason, shown in the history.")
         String message = "";
 
+        @Option(
+                names = "--type",
+                paramLabel = "TYPE",
+                description = "string, number, boolean, null, date or list (default: the type of the old value).")
+        @Nullable ValueType type;
+
+        @Option(names = "--profile", paramLabel = "NAME", description = "Use the document of this Spring profile.")
+        @Nullable String profile;
+
         public SetKey(CommandContext context) {
             this.context = context;
         }
@@ -80,7 +99,17 @@ public final class KeyCommands {
             String given = readValue();
             boolean mark = secret && !given.startsWith(SecretSyntax.MARK);
             byte[] body = (mark ? SecretSyntax.MARK + given : given).getBytes(StandardCharsets.UTF_8);
-            return told(context, file, context.client().call(ApiRequest.raw("PUT", path(file, key, message), body)));
+            return report(
+                    context,
+                    file,
+                    context.client()
+                            .call(
+                                    ApiRequest.raw(
+                                            "PUT",
+                                            path(file, key, message, profile)
+                                                    + (type == null ? "" : "&type=" + type.word()),
+                                            body),
+                                    PublishResponse.class));
         }
 
         private String readValue() throws IOException {
@@ -99,7 +128,7 @@ public final class KeyCommands {
     }
 
     /** The command {@code attune unset}. */
-    @Command(mixinStandardHelpOptions = true, description = "Remove one key from a file.")
+    @Command(mixinStandardHelpOptions = true, description = "Remove a key, a list element or a whole map from a file.")
     public static final class UnsetKey implements Callable<Integer> {
         private final CommandContext context;
 
@@ -115,6 +144,9 @@ public final class KeyCommands {
                 description = "The reason, shown in the history.")
         String message = "";
 
+        @Option(names = "--profile", paramLabel = "NAME", description = "Use the document of this Spring profile.")
+        @Nullable String profile;
+
         public UnsetKey(CommandContext context) {
             this.context = context;
         }
@@ -122,7 +154,11 @@ public final class KeyCommands {
         @Override
         public Integer call() throws InterruptedException {
             Coordinate file = argument.file();
-            return told(context, file, context.client().call(ApiRequest.of("DELETE", path(file, key, message))));
+            return report(
+                    context,
+                    file,
+                    context.client()
+                            .call(ApiRequest.of("DELETE", path(file, key, message, profile)), PublishResponse.class));
         }
     }
 }

@@ -8,7 +8,6 @@ import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.TimeFormatter;
-import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Table;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -49,10 +48,7 @@ public final class ListCommand implements Callable<Integer> {
                 context.answer(
                         client.get("/api/v1/envs/" + ApiRequest.encode(parts[0]) + "/apps", ApplicationList.class),
                         list -> showNames("APPLICATION", list.applications()));
-            case 2 ->
-                context.answer(
-                        new ApiResponse<>(new FileApi(client).list(parts[0], parts[1], cluster), FileList.class),
-                        this::showFiles);
+            case 2 -> context.answer(new FileApi(client).list(parts[0], parts[1], cluster), this::showFiles);
             default ->
                 throw new IllegalArgumentException(
                         place + " is neither an environment nor an application (expected: ENV or ENV/APP)");

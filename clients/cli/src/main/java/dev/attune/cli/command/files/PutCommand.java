@@ -1,14 +1,18 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.tuning.PolicyPreview;
+import dev.attune.cli.output.ApiResponse;
+import dev.attune.config.edit.TypoFinder;
 import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
@@ -52,6 +56,15 @@ public final class PutCommand implements Callable<Integer> {
     @Option(names = "--secret", description = "Store the whole file encrypted. Such a file has no keys.")
     boolean secret;
 
+    @Option(
+            names = "--format",
+            paramLabel = "NAME",
+            description = "Also set the format of the file: properties, yaml, json, toml, xml, text or binary.")
+    @Nullable Format format;
+
+    @Option(names = "--allow-empty", description = "Empty the file if standard input is empty.")
+    boolean allowEmpty;
+
     public PutCommand(CommandContext context) {
         this.context = context;
     }
@@ -64,13 +77,47 @@ public final class PutCommand implements Callable<Integer> {
         byte[] text = given != null
                 ? given.getBytes(StandardCharsets.UTF_8)
                 : InputReader.read(source == null ? "-" : source, context.terminal(), context.workingDirectory());
-        JsonNode release = new FileApi(context.client()).put(file, secret ? markAsSecret(text) : text, message, base);
+        if (secret && format == Format.BINARY)
+            throw new IllegalArgumentException(
+                    "--secret: a binary file cannot be encrypted (expected: a text, such as PEM or Base64)");
+        var api = new FileApi(context.client());
+        if (text.length == 0 && given == null && !allowEmpty && InputReader.isPipe(source == null ? "-" : source))
+            checkEmptyPipe(api, file);
+        ApiResponse<PublishResponse> release = api.put(file, secret ? markAsSecret(text) : text, message, base, format);
         context.answer(
-                release,
-                () -> "released " + FileAddress.show(file) + " as release " + FileApi.release(release) + " at revision "
-                        + release.path("revision").asLong());
+                release.json(),
+                () -> "released " + FileAddress.show(file) + " as release "
+                        + release.body().info().release() + " at revision "
+                        + release.body().info().revision());
+        for (String warning : TypoFinder.findWarnings(
+                format == null ? Format.of(file.file()) : format, TextFile.shown(Bytes.wrap(text))))
+            context.terminal().say("warning: " + warning);
+        if (release.body().info().release() == 1) explainOverlay(api, file);
         PolicyPreview.print(context, file, text);
-        return ReleaseWarnings.of(context, file, release);
+        return ReleaseWarnings.of(context, file, release.body());
+    }
+
+    private void checkEmptyPipe(FileApi api, Coordinate file) {
+        String problem = "the input is empty; the command before the pipe may have failed";
+        if (api.findContent(file).filter(current -> current.bytes().length > 0).isPresent())
+            throw new IllegalArgumentException(problem + " (expected: a content, or --allow-empty to empty the file)");
+        context.terminal().say("warning: " + problem);
+    }
+
+    /** The third part of an address is an overlay, which is easily taken for a folder. */
+    private void explainOverlay(FileApi api, Coordinate file) {
+        if (argument.cluster != null || file.cluster().equals(Coordinate.DEFAULT_CLUSTER) || context.json()) return;
+        try {
+            if (api.findContent(new Coordinate(
+                            file.environment(), file.application(), Coordinate.DEFAULT_CLUSTER, file.file()))
+                    .isPresent()) return;
+        } catch (AttuneException e) {
+            // The release has succeeded, and the note is true in any case.
+        }
+        context.terminal()
+                .say("note: only instances of the cluster " + file.cluster()
+                        + " get this file. For a folder of that name, write " + file.environment() + "/"
+                        + file.application() + "/default/" + file.cluster() + "/" + file.file());
     }
 
     private static byte[] markAsSecret(byte[] content) {

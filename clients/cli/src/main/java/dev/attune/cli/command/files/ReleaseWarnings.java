@@ -2,13 +2,11 @@ package dev.attune.cli.command.files;
 
 import static dev.attune.api.ApiValues.orEmpty;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.api.instances.OutcomeResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
-import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
@@ -33,11 +31,9 @@ final class ReleaseWarnings {
     /**
      * Prints the warnings.
      *
-     * @param response the answer to the release
      * @return the exit code: 1 when every instance rejected it
      */
-    static int of(CommandContext context, Coordinate file, JsonNode response) throws InterruptedException {
-        PublishResponse release = CliJson.read(response, PublishResponse.class);
+    static int of(CommandContext context, Coordinate file, PublishResponse release) throws InterruptedException {
         for (var each : orEmpty(release.tuned()))
             context.terminal()
                     .say("attune: " + each.key() + " stays at "

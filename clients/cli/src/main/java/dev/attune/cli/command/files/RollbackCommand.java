@@ -1,10 +1,11 @@
 package dev.attune.cli.command.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.model.config.Coordinate;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,12 +37,12 @@ public final class RollbackCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Coordinate file = argument.file();
-        JsonNode release = new FileApi(context.client()).rollback(file, target, message);
+        ApiResponse<PublishResponse> release = new FileApi(context.client()).rollback(file, target, message);
         context.answer(
-                release,
+                release.json(),
                 () -> "rolled back " + FileAddress.show(file) + " to release " + target + " as release "
-                        + FileApi.release(release) + " at revision "
-                        + release.path("revision").asLong());
-        return ReleaseWarnings.of(context, file, release);
+                        + release.body().info().release() + " at revision "
+                        + release.body().info().revision());
+        return ReleaseWarnings.of(context, file, release.body());
     }
 }

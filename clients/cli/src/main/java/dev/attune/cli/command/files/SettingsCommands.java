@@ -1,14 +1,16 @@
 package dev.attune.cli.command.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.settings.FileSettingsRequest;
+import dev.attune.api.settings.FileSettingsResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +46,7 @@ public final class SettingsCommands {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Show or change the settings of a file: public, owner, tags, schema.")
+            description = "Show or change the settings of a file: public, owner, tags, schema, format.")
     static final class OfFile implements Callable<Integer> {
         private final CommandContext context;
 
@@ -73,6 +75,20 @@ public final class SettingsCommands {
                 description = "The file of the same application that holds its JSON Schema.")
         @Nullable String schema;
 
+        @Option(
+                names = "--format",
+                paramLabel = "NAME",
+                description =
+                        "The format of the next releases: properties, yaml, json, toml, xml, text or binary. '' selects it by the suffix.")
+        @Nullable String format;
+
+        @Option(
+                names = "--environment-key",
+                paramLabel = "PATTERN",
+                description =
+                        "Keys that attune promote leaves alone, as in db.url or '*.password'. '*' is the whole file and '' is none. Replaces the earlier patterns. Repeatable.")
+        List<String> environmentKeys = new ArrayList<>();
+
         OfFile(CommandContext context) {
             this.context = context;
         }
@@ -82,16 +98,27 @@ public final class SettingsCommands {
             ApiClient client = context.client();
             String path = FileAddress.path(argument.file(), "/settings");
             path = path.substring(0, path.indexOf('?'));
-            ObjectNode settings = read(client, path);
-            boolean change = shared != null || owner != null || !tags.isEmpty() || schema != null;
-            if (shared != null) settings.put("public", shared);
-            if (owner != null) settings.put("owner", owner);
-            if (schema != null) settings.put("schema", schema);
-            if (!tags.isEmpty()) {
-                ArrayNode all = settings.putArray("tags");
-                tags.forEach(all::add);
-            }
-            JsonNode shown = change ? client.call(ApiRequest.json("PUT", path, settings)) : settings;
+            ApiResponse<FileSettingsResponse> settings = client.get(path, FileSettingsResponse.class);
+            boolean change = shared != null
+                    || owner != null
+                    || !tags.isEmpty()
+                    || schema != null
+                    || format != null
+                    || !environmentKeys.isEmpty();
+            FileSettingsResponse old = settings.body();
+            var wanted = new FileSettingsRequest(
+                    shared == null ? old.shared() : shared,
+                    owner == null ? old.owner() : owner,
+                    tags.isEmpty() ? old.tags() : tags,
+                    schema == null ? old.schema() : schema,
+                    format,
+                    environmentKeys.isEmpty()
+                            ? null
+                            : environmentKeys.stream()
+                                    .filter(key -> !key.isEmpty())
+                                    .toList());
+            JsonNode shown = change ? client.call(ApiRequest.json("PUT", path, wanted)) : settings.json();
+            if (format != null) context.terminal().say("The format applies from the next release of the file.");
             context.answer(shown, () -> CliJson.pretty(shown));
             return 0;
         }

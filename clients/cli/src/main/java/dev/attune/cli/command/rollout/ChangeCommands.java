@@ -13,6 +13,7 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.InputReader;
@@ -20,8 +21,10 @@ import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -116,13 +119,10 @@ public final class ChangeCommands {
             ApiClient client = context.client();
             List<ChangeRequest.Edit> edits = new ArrayList<>();
             for (Map.Entry<String, String> put : puts.entrySet()) {
-                byte[] text = InputReader.read(put.getValue(), context.terminal(), context.workingDirectory());
+                byte[] text = InputReader.readContent(put.getValue(), context.terminal(), context.workingDirectory());
                 Coordinate file = FileAddress.parse(environment + "/" + put.getKey(), null);
                 long base = base(client, file);
-                edits.add(toEdit(
-                        file,
-                        base,
-                        InputReader.text(base == 0 ? text : keepTunedValues(client, file, text), put.getValue())));
+                edits.add(toEdit(file, base, base == 0 ? text : keepTunedValues(client, file, text)));
             }
             for (String delete : deletes) {
                 Coordinate file = FileAddress.parse(environment + "/" + delete, null);
@@ -153,8 +153,10 @@ public final class ChangeCommands {
                     : Base64.getDecoder().decode(Objects.requireNonNull(checked.base64()));
         }
 
-        private static ChangeRequest.Edit toEdit(Coordinate file, long base, @Nullable String text) {
-            return new ChangeRequest.Edit(file.application(), file.cluster(), file.file(), base, text, null);
+        private static ChangeRequest.Edit toEdit(Coordinate file, long base, byte @Nullable [] bytes) {
+            EncodedContent content = EncodedContent.of(bytes);
+            return new ChangeRequest.Edit(
+                    file.application(), file.cluster(), file.file(), base, content.text(), content.base64());
         }
 
         private static long base(ApiClient client, Coordinate file) {
@@ -240,7 +242,8 @@ public final class ChangeCommands {
             long base = edit.base();
             String old = base == 0
                     ? ""
-                    : InputReader.text(new FileApi(client).content(file, base).bytes(), "release " + base);
+                    : TextFile.shown(
+                            Bytes.wrap(new FileApi(client).content(file, base).bytes()));
             String name = FileAddress.show(file);
             return UnifiedDiff.of(name + " release " + base, old, name, orEmpty(edit.text()));
         }

@@ -7,6 +7,7 @@ import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
@@ -98,11 +99,12 @@ public final class GrayCommands {
 
         @Override
         public Integer call() throws IOException {
-            String text = source == null
-                    ? null
-                    : InputReader.text(
-                            InputReader.read(source, context.terminal(), context.workingDirectory()), source);
-            var body = new GrayRuleRequest(text, applications, addresses, labels, percent, position, null);
+            EncodedContent content = EncodedContent.of(
+                    source == null
+                            ? null
+                            : InputReader.readContent(source, context.terminal(), context.workingDirectory()));
+            var body = new GrayRuleRequest(
+                    content.text(), applications, addresses, labels, percent, position, content.base64());
             var done = context.client()
                     .call(ApiRequest.json("PUT", path(argument.file(), rule, ""), body), PublishResponse.class);
             context.answer(

@@ -5,6 +5,7 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.model.config.Coordinate;
@@ -78,8 +79,8 @@ public final class ReleaseCommand implements Callable<Integer> {
     private StartRolloutRequest body() throws IOException {
         List<StartRolloutRequest.Edit> files = new ArrayList<>();
         for (Map.Entry<String, String> put : puts.entrySet()) {
-            byte[] text = InputReader.read(put.getValue(), context.terminal(), context.workingDirectory());
-            files.add(toEdit(put.getKey(), InputReader.text(text, put.getValue()), null, null, null));
+            byte[] text = InputReader.readContent(put.getValue(), context.terminal(), context.workingDirectory());
+            files.add(toEdit(put.getKey(), text, null, null, null));
         }
         Map<String, Map<String, String>> changed = new LinkedHashMap<>();
         sets.forEach((where, value) -> {
@@ -99,12 +100,21 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     private StartRolloutRequest.Edit toEdit(
             String address,
-            @Nullable String text,
+            byte @Nullable [] bytes,
             @Nullable Map<String, String> keys,
             @Nullable Long release,
             @Nullable Boolean delete) {
         Coordinate file = FileAddress.parse(environment + "/" + address, null);
+        EncodedContent content = EncodedContent.of(bytes);
         return new StartRolloutRequest.Edit(
-                file.application(), file.cluster(), file.file(), text, keys, release, delete, null, null);
+                file.application(),
+                file.cluster(),
+                file.file(),
+                content.text(),
+                keys,
+                release,
+                delete,
+                null,
+                content.base64());
     }
 }

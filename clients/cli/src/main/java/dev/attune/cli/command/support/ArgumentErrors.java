@@ -58,7 +58,10 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
             List<String> names = new ArrayList<>();
             for (OptionSpec each : command.getCommandSpec().options())
                 if (!each.hidden()) names.addAll(List.of(each.names()));
-            return "unknown option " + word + meant(word, names);
+            return "unknown option " + word + meant(word, names)
+                    + (command.getCommandName().equals("set")
+                            ? " (put -- before a value that starts with a dash)"
+                            : "");
         }
         if (!command.getSubcommands().isEmpty()) {
             List<String> names = command.getSubcommands().values().stream()

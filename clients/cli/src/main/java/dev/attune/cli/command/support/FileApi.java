@@ -1,16 +1,22 @@
 package dev.attune.cli.command.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.FileList;
+import dev.attune.api.files.FileResponse;
+import dev.attune.api.files.PublishResponse;
 import dev.attune.api.files.ReleaseList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.output.ApiResponse;
+import dev.attune.config.format.Format;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The files of the API. */
@@ -22,15 +28,48 @@ public final class FileApi {
     }
 
     /** Releases a content; {@code base} is the release that must be current, 0 for none, null for any. */
-    public JsonNode put(Coordinate file, byte[] text, String message, @Nullable Long base) {
-        ApiRequest put = ApiRequest.raw("PUT", FileAddress.path(file, "") + why(message), text);
+    public ApiResponse<PublishResponse> put(Coordinate file, byte[] text, String message, @Nullable Long base) {
+        return put(file, text, message, base, null);
+    }
+
+    /** Releases a content, and declares the format of the file unless {@code format} is null. */
+    public ApiResponse<PublishResponse> put(
+            Coordinate file, byte[] text, String message, @Nullable Long base, @Nullable Format format) {
+        ApiRequest put = ApiRequest.raw(
+                "PUT",
+                FileAddress.path(file, "") + why(message) + (format == null ? "" : "&format=" + format.word()),
+                text);
         if (base != null) put = base == 0 ? put.with("If-None-Match", "*") : put.with("If-Match", "\"" + base + "\"");
-        return client.call(put);
+        return client.call(put, PublishResponse.class);
     }
 
     /** Everything about a release; null for the current one. */
-    public JsonNode get(Coordinate file, @Nullable Long release) {
-        return client.get(releasePath(file, release));
+    public ApiResponse<FileResponse> get(Coordinate file, @Nullable Long release) {
+        return client.get(releasePath(file, release), FileResponse.class);
+    }
+
+    /** Returns a release without its content. */
+    public FileResponse describe(Coordinate file, @Nullable Long release) {
+        return client.get(releasePath(file, release) + "&brief=true", FileResponse.class)
+                .body();
+    }
+
+    /** Returns the current content; empty if the file does not exist. */
+    public Optional<Content> findContent(Coordinate file) {
+        try {
+            return Optional.of(content(file, null));
+        } catch (AttuneException e) {
+            if (e.code() == ErrorCode.NOT_FOUND) return Optional.empty();
+            throw e;
+        }
+    }
+
+    /** Returns the value of one key in plaintext. */
+    public String revealKey(Coordinate file, long release, String key) {
+        return new String(
+                download(releasePath(file, release) + "&secrets=reveal&key=" + ApiRequest.encode(key))
+                        .bytes(),
+                StandardCharsets.UTF_8);
     }
 
     /** The bytes that were released. */
@@ -56,29 +95,25 @@ public final class FileApi {
     /** The bytes of a release. */
     public record Content(long release, byte[] bytes) {}
 
-    public JsonNode list(String environment, String application, @Nullable String cluster) {
+    public ApiResponse<FileList> list(String environment, String application, @Nullable String cluster) {
         String path =
                 "/api/v1/envs/" + ApiRequest.encode(environment) + "/apps/" + ApiRequest.encode(application) + "/files";
-        return client.get(cluster == null ? path : path + "?cluster=" + ApiRequest.encode(cluster));
+        return client.get(cluster == null ? path : path + "?cluster=" + ApiRequest.encode(cluster), FileList.class);
     }
 
     public ApiResponse<ReleaseList> history(Coordinate file, int limit) {
         return client.get(FileAddress.path(file, "/releases") + "&limit=" + limit, ReleaseList.class);
     }
 
-    public JsonNode rollback(Coordinate file, long release, String message) {
+    public ApiResponse<PublishResponse> rollback(Coordinate file, long release, String message) {
         return client.call(
-                ApiRequest.of("POST", FileAddress.path(file, "/rollback") + "&to=" + release + why(message)));
+                ApiRequest.of("POST", FileAddress.path(file, "/rollback") + "&to=" + release + why(message)),
+                PublishResponse.class);
     }
 
     public JsonNode delete(Coordinate file, String message, boolean force) {
         return client.call(
                 ApiRequest.of("DELETE", FileAddress.path(file, "") + why(message) + (force ? "&force=true" : "")));
-    }
-
-    /** The number in a release's description. */
-    public static long release(JsonNode release) {
-        return release.path("release").asLong();
     }
 
     private static String why(String message) {

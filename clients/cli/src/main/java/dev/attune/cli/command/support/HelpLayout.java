@@ -32,9 +32,22 @@ public final class HelpLayout {
         Map<String, List<String>> tasks = new LinkedHashMap<>();
         tasks.put(
                 "Files",
-                List.of("list", "get", "put", "set", "unset", "delete", "history", "diff", "rollback", "search"));
+                List.of(
+                        "list",
+                        "get",
+                        "put",
+                        "set",
+                        "unset",
+                        "edit",
+                        "validate",
+                        "delete",
+                        "history",
+                        "diff",
+                        "rollback",
+                        "search"));
         tasks.put("Programs", List.of("effective", "env", "exec", "agent", "watch", "instances", "impact", "unused"));
-        tasks.put("Gradual and reviewed releases", List.of("release", "rollout", "change", "gray", "notify"));
+        tasks.put(
+                "Gradual and reviewed releases", List.of("release", "promote", "rollout", "change", "gray", "notify"));
         tasks.put("Automatic tuning", List.of("tune", "signals"));
         tasks.put("Environments and applications", List.of("environment", "application", "apply"));
         tasks.put("Import and export", List.of("import", "import-env", "export", "follow", "commit", "mirror"));

@@ -1,7 +1,10 @@
 package dev.attune.cli.command.support;
 
 import dev.attune.cli.output.Terminal;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Digests;
 import dev.attune.model.text.TextFile;
+import dev.attune.model.text.UnreadableTextException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -30,6 +33,29 @@ public final class InputReader {
             throw new IllegalArgumentException(source + ": too large (expected: at most " + BYTES_MAX + " bytes)");
         }
         return bytes;
+    }
+
+    /** Reads the content of a release, and refuses an empty pipe. */
+    public static byte[] readContent(String source, Terminal terminal, Path workingDirectory) throws IOException {
+        byte[] bytes = read(source, terminal, workingDirectory);
+        if (bytes.length == 0 && isPipe(source))
+            throw new IllegalArgumentException(
+                    "the input is empty; the command before the pipe may have failed (expected: a content, or an empty local file)");
+        return bytes;
+    }
+
+    /** Returns whether a source is standard input or the shell's substitution of a process. */
+    public static boolean isPipe(String source) {
+        return source.equals("-") || source.equals("/dev/stdin") || source.startsWith("/dev/fd/");
+    }
+
+    /** Returns a content as text, or one line with its size and digest if it is not text. */
+    public static String describe(byte[] bytes) {
+        try {
+            return TextFile.of(Bytes.wrap(bytes)).text();
+        } catch (UnreadableTextException e) {
+            return "binary, " + bytes.length + " bytes, SHA-256 " + Digests.sha256(Bytes.wrap(bytes)) + "\n";
+        }
     }
 
     /** The bytes as text, refused when their encoding is not known. */

@@ -1,12 +1,13 @@
 package dev.attune.cli.command.tuning;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
+import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.config.format.Documents;
 import dev.attune.model.AttuneException;
@@ -112,8 +113,10 @@ final class TuneSuggestCommand implements Callable<Integer> {
     private Coordinate findTarget(FileApi files, String environment, String application) {
         String name = file;
         if (name == null) {
-            List<String> present = files.list(environment, application, Coordinate.DEFAULT_CLUSTER)
-                    .findValuesAsText("file");
+            List<String> present =
+                    files.list(environment, application, Coordinate.DEFAULT_CLUSTER).body().files().stream()
+                            .map(entry -> entry.location().file())
+                            .toList();
             name = Stream.of(USUAL_FILE, "application.yml", "application.properties")
                     .filter(present::contains)
                     .findFirst()
@@ -169,8 +172,9 @@ final class TuneSuggestCommand implements Callable<Integer> {
         Coordinate saved =
                 new Coordinate(target.environment(), target.application(), target.cluster(), policy.name() + ".policy");
         FileApi files = new FileApi(client);
-        if (files.list(saved.environment(), saved.application(), saved.cluster())
-                .findValuesAsText("file")
+        if (files.list(saved.environment(), saved.application(), saved.cluster()).body().files().stream()
+                .map(entry -> entry.location().file())
+                .toList()
                 .contains(saved.file())) {
             context.terminal().say(FileAddress.show(saved) + " exists and was not changed");
             return;
@@ -187,8 +191,10 @@ final class TuneSuggestCommand implements Callable<Integer> {
                             + "; if a pipeline deploys this file, add the key there too");
         }
         byte[] text = policy.yaml().getBytes(StandardCharsets.UTF_8);
-        JsonNode release = files.put(saved, text, MESSAGE, 0L);
-        context.terminal().say("released " + FileAddress.show(saved) + " as release " + FileApi.release(release));
+        ApiResponse<PublishResponse> release = files.put(saved, text, MESSAGE, 0L);
+        context.terminal()
+                .say("released " + FileAddress.show(saved) + " as release "
+                        + release.body().info().release());
         PolicyPreview.print(context, saved, text);
     }
 }

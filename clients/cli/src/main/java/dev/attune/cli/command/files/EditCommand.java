@@ -1,0 +1,147 @@
+package dev.attune.cli.command.files;
+
+import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.changes.ChangeRequest;
+import dev.attune.api.files.PublishResponse;
+import dev.attune.api.settings.EnvironmentSettingsResponse;
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.EncodedContent;
+import dev.attune.cli.command.support.FileAddress;
+import dev.attune.cli.command.support.FileApi;
+import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.output.ApiResponse;
+import dev.attune.cli.output.CliJson;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
+import dev.attune.model.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The command {@code attune edit}. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = {
+            "Edit a file in your editor and release it.",
+            "The editor is VISUAL, EDITOR or vi. If the environment requires approvals, a change request is submitted. An edit that is refused stays in a local file."
+        })
+public final class EditCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    FileArgument argument = new FileArgument();
+
+    @Option(
+            names = {"-m", "--message"},
+            paramLabel = "TEXT",
+            description = "The reason, shown in the history.")
+    String message = "";
+
+    public EditCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Coordinate file = argument.file();
+        FileApi.Content original = new FileApi(context.client()).content(file, null);
+        // Only the owner can enter this directory. The edit may contain new secrets.
+        Path directory = Files.createTempDirectory(
+                        Path.of(context.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"))),
+                        "attune-edit-")
+                .toAbsolutePath();
+        Path local = Files.write(directory.resolve(Names.toSegment(file.file())), original.bytes());
+        int exit;
+        try {
+            exit = editUntilValid(file, original, local);
+        } catch (IOException | RuntimeException e) {
+            context.terminal().say("Your edit of release " + original.release() + " is saved in " + local);
+            throw e;
+        }
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path each : paths.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
+        }
+        return exit;
+    }
+
+    private int editUntilValid(Coordinate file, FileApi.Content original, Path local)
+            throws IOException, InterruptedException {
+        while (true) {
+            runEditor(local);
+            byte[] edited = InputReader.read(local.toString(), context.terminal(), context.workingDirectory());
+            if (Arrays.equals(edited, original.bytes())) {
+                context.answer(
+                        CliJson.object().put("release", original.release()).put("created", false), () -> "no changes");
+                return 0;
+            }
+            if (TextFile.shown(Bytes.wrap(edited)).isBlank())
+                throw new IllegalArgumentException(
+                        "the edited file is empty (expected: a content; attune put --text '' empties a file)");
+            try {
+                return release(file, edited, original.release());
+            } catch (AttuneException e) {
+                if (e.code() != ErrorCode.INVALID_ARGUMENT
+                        || !context.terminal().interactive()) throw e;
+                context.terminal().say("attune: " + e.getMessage());
+                if (!context.terminal().confirm("Edit again?")) throw e;
+            }
+        }
+    }
+
+    private void runEditor(Path local) throws IOException, InterruptedException {
+        String editor = Stream.of("VISUAL", "EDITOR")
+                .map(name -> context.environment().getOrDefault(name, ""))
+                .filter(value -> !value.isBlank())
+                .findFirst()
+                .orElse("vi");
+        // As in git, the variable is a shell command and the path is its argument.
+        int exit = new ProcessBuilder("sh", "-c", editor + " \"$1\"", "sh", local.toString())
+                .directory(context.workingDirectory().toFile())
+                .inheritIO()
+                .start()
+                .waitFor();
+        if (exit != 0) throw new IOException("the editor exited with code " + exit + ", so nothing was released");
+    }
+
+    private int release(Coordinate file, byte[] edited, long base) throws InterruptedException {
+        ApiClient client = context.client();
+        String environment = "/api/v1/envs/" + ApiRequest.encode(file.environment());
+        if (client.get(environment + "/settings", EnvironmentSettingsResponse.class)
+                        .body()
+                        .approvals()
+                == 0) {
+            ApiResponse<PublishResponse> released = new FileApi(client).put(file, edited, message, base);
+            context.answer(
+                    released,
+                    body -> "released " + FileAddress.show(file) + " as release "
+                            + body.info().release());
+            return ReleaseWarnings.of(context, file, released.body());
+        }
+        EncodedContent content = EncodedContent.of(edited);
+        var edit = new ChangeRequest.Edit(
+                file.application(), file.cluster(), file.file(), base, content.text(), content.base64());
+        String id = client.call(
+                        ApiRequest.json("POST", environment + "/changes", new ChangeRequest(message, List.of(edit))),
+                        ChangeInfo.class)
+                .body()
+                .id();
+        context.answer(
+                client.call(ApiRequest.of("POST", environment + "/changes/" + id + "/submit")),
+                () -> "change " + id + " needs approval: attune change approve " + file.environment() + " " + id);
+        return 0;
+    }
+}

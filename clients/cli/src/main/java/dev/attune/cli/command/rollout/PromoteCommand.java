@@ -1,0 +1,132 @@
+package dev.attune.cli.command.rollout;
+
+import dev.attune.api.ApiValues;
+import dev.attune.api.promotion.PromoteRequest;
+import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.ComparisonText;
+import dev.attune.cli.command.support.EnvironmentPair;
+import dev.attune.cli.output.ApiResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code attune promote}. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = {
+            "Copy files or keys from one environment to another.",
+            "Environment-specific keys are left alone, and secrets are encrypted again. If the target requires approvals, a change request is submitted."
+        })
+public final class PromoteCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "ENV[/APP[/FILE]]",
+            description = "The source: an environment, an application or a file.")
+    String source = "";
+
+    @Parameters(index = "1", paramLabel = "ENV", description = "The target environment.")
+    String target = "";
+
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Only the files of this cluster.")
+    @Nullable String cluster;
+
+    @Option(
+            names = "--key",
+            paramLabel = "PATTERN",
+            description = "Only this key of the file and the keys below it; * matches anything. Repeatable.")
+    List<String> keys = new ArrayList<>();
+
+    @Option(names = "--prune", description = "Also remove the keys that only the target has.")
+    boolean prune;
+
+    @Option(names = "--dry-run", description = "Show and validate the plan, and change nothing.")
+    boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation in a terminal.")
+    boolean yes;
+
+    @Option(
+            names = {"-m", "--message"},
+            paramLabel = "TEXT",
+            description = "The reason, shown in the history.")
+    String message = "";
+
+    @Mixin
+    RolloutOptions rollout = new RolloutOptions();
+
+    public PromoteCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        EnvironmentPair pair = EnvironmentPair.parse(source, target, cluster);
+        ApiClient client = context.client();
+        StartRolloutRequest strategy = rollout.given() ? rollout.body(context, "", List.of()) : null;
+        boolean ask = context.terminal().interactive() && !yes && !dryRun && !context.json();
+        ApiResponse<PromoteResponse> response = send(client, pair, dryRun || ask, null, strategy);
+        if (!context.json()) context.answer(response, plan -> ComparisonText.format(pair.to(), plan));
+        if (ask && response.body().outcome().equals("planned")) {
+            if (!context.terminal().confirm("Promote to " + pair.to() + "?")) {
+                context.terminal().say("Nothing was changed.");
+                return 1;
+            }
+            response = send(client, pair, false, response.body().digest(), strategy);
+        }
+        Long number = response.body().rollout();
+        if (number != null && rollout.wait)
+            return new RolloutView(context, RolloutCommands.path(pair.to(), "/" + number), false).follow(client);
+        context.answer(response, result -> describeOutcome(pair.to(), result));
+        return 0;
+    }
+
+    private ApiResponse<PromoteResponse> send(
+            ApiClient client,
+            EnvironmentPair pair,
+            boolean planOnly,
+            @Nullable String digest,
+            @Nullable StartRolloutRequest strategy) {
+        var body = new PromoteRequest(
+                pair.from(),
+                pair.application(),
+                pair.cluster(),
+                pair.file(),
+                ApiValues.emptyToNull(keys),
+                prune,
+                message,
+                planOnly ? "dry-run" : "release",
+                digest,
+                strategy);
+        return client.call(
+                ApiRequest.json("POST", "/api/v1/envs/" + ApiRequest.encode(pair.to()) + "/promote", body),
+                PromoteResponse.class);
+    }
+
+    private static String describeOutcome(String environment, PromoteResponse result) {
+        return switch (result.outcome()) {
+            case "unchanged" -> "nothing to promote";
+            case "planned" -> "dry run: nothing was changed";
+            case "pending-approval" ->
+                "change " + result.change() + " needs approval: attune change approve " + environment + " "
+                        + result.change();
+            case "rollout-started" ->
+                "rollout " + result.rollout() + " started; to follow it: attune rollout watch " + environment + " "
+                        + result.rollout();
+            default -> result.outcome() + " as change " + result.change() + " of " + environment;
+        };
+    }
+}

@@ -1,0 +1,82 @@
+package dev.attune.cli.command.support;
+
+import dev.attune.api.ApiValues;
+import dev.attune.api.promotion.CompareResponse;
+import dev.attune.api.promotion.ComparedKey;
+import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.cli.output.CliJson;
+import dev.attune.model.config.Coordinate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Formats differences between environments as the changes that they would make to the target. */
+public final class ComparisonText {
+    private ComparisonText() {}
+
+    public static String format(CompareResponse comparison) {
+        List<String> lines = new ArrayList<>();
+        if (!comparison.files().isEmpty()) lines.add("Values: " + comparison.to() + " -> " + comparison.from());
+        for (CompareResponse.File file : comparison.files()) {
+            String note =
+                    switch (file.status()) {
+                        case "source-only" -> " (only in " + comparison.from() + ")";
+                        case "target-only" -> " (only in " + comparison.to() + ")";
+                        case "not-compared" -> " (secrets not compared)";
+                        default ->
+                            file.keys().isEmpty() && file.lines().isEmpty()
+                                    ? " (differs in its bytes, secrets or format)"
+                                    : "";
+                    };
+            lines.add(FileAddress.show(new Coordinate(comparison.to(), file.application(), file.cluster(), file.file()))
+                    + note
+                    + (file.environmentSpecific() ? " (environment-specific)" : ""));
+            for (ComparedKey key : file.keys())
+                lines.add(formatChange(key) + (key.environmentSpecific() ? " (environment-specific)" : ""));
+            file.lines().forEach(line -> lines.add("  " + line));
+        }
+        lines.add("Files: " + comparison.files().size() + " listed, " + comparison.equalFiles() + " equal");
+        return String.join("\n", lines);
+    }
+
+    /** Returns the plan of a promotion. Each line ends with a line feed. */
+    public static String format(String target, PromoteResponse plan) {
+        List<String> lines = new ArrayList<>();
+        for (PromoteResponse.File file : plan.files()) {
+            String note = !file.changed()
+                    ? ""
+                    : file.targetRelease() == 0 ? " (new)" : file.keys().isEmpty() ? " (replaced)" : "";
+            lines.add(FileAddress.show(new Coordinate(target, file.application(), file.cluster(), file.file())) + note);
+            file.keys().forEach(key -> lines.add(formatChange(key)));
+            file.lines().forEach(line -> lines.add("  " + line));
+            for (ComparedKey key : file.skipped()) {
+                String reason = key.environmentSpecific()
+                        ? "environment-specific"
+                        : key.status().equals("target-only") ? "only in " + target : "a secret that you may not read";
+                lines.add("  skipped " + (key.key().equals("*") ? "the file" : formatName(key)) + ": " + reason);
+            }
+        }
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    private static String formatChange(ComparedKey key) {
+        String source = key.source();
+        String target = key.target();
+        if (source == null) return "  - " + formatName(key) + ": " + quote(ApiValues.orEmpty(target));
+        if (target == null) return "  + " + formatName(key) + ": " + quote(source);
+        if (key.status().equals("not-compared")) return "  ? " + formatName(key) + ": secret, not compared";
+        return "  ~ " + formatName(key) + ": " + quote(target) + " -> " + quote(source)
+                + (source.equals(target) && !key.secret() ? " (another type)" : "");
+    }
+
+    private static String formatName(ComparedKey key) {
+        return quote(key.key()) + (key.profile().isEmpty() ? "" : " (profile " + quote(key.profile()) + ")");
+    }
+
+    /** Quotes a value whose ends would be invisible, or whose lines could pass for lines of the plan. */
+    private static String quote(String value) {
+        boolean plain =
+                !value.isEmpty() && value.equals(value.strip()) && value.chars().noneMatch(Character::isISOControl);
+        return plain ? value : CliJson.line(CliJson.tree(value));
+    }
+}

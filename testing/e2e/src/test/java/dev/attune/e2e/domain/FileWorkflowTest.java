@@ -1,0 +1,279 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.cli.AttuneCli;
+import dev.attune.cli.output.Terminal;
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
+import dev.attune.consensus.MemberId;
+import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.model.config.FileContent;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.server.datadir.PrivateFile;
+import dev.attune.server.node.AttuneNode;
+import dev.attune.server.options.NodeOptions;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Formats, folders, editing, validation and promotion, through the CLI and the SDK on one real node. */
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class FileWorkflowTest {
+    private static final byte[] BINARY = {0x30, (byte) 0x82, 0, (byte) 0xff, '\r'};
+
+    private Path home;
+    private AttuneNode node;
+    private InProcessCli cli;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        home = directory;
+        Path data = Files.createDirectory(home.resolve("data"));
+        PrivateFile.write(
+                data.resolve("secret-keys"), "k1 " + Base64.getEncoder().encodeToString(new byte[32]));
+        node = AttuneNode.start(NodeOptions.single(new MemberId("n1"), data, 0, 0), cause -> {});
+        node.ready().get(120, TimeUnit.SECONDS);
+        cli = new InProcessCli(
+                home,
+                "http://127.0.0.1:" + node.apiPort(),
+                Files.readString(node.tokenFile()).strip());
+        Files.write(home.resolve("store.p12"), BINARY);
+    }
+
+    @AfterAll
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void declaredFormatsAndFolders_survivePromotionAndReachTheSdkAndTheAgent() throws Exception {
+        assertThat(refused("put staging/any/store.p12 -f store.p12")).contains("--format binary");
+        run("settings file staging/any/store.p12 --format binary");
+        run("settings file staging/any/store.p12 --owner team");
+        run("release staging --put any/store.p12=store.p12 --wait");
+        put("staging/any/t.yaml --format text", "a: {{ b }}\n");
+        put("staging/any/default/conf.d/rules --format json", "{\"pw\": \"{secret}a\\\"b\", \"n\": 1}");
+        run("set staging/any/default/conf.d/rules n -1");
+
+        run("promote staging/any prod");
+
+        try (AttuneClient client = AttuneClient.builder()
+                        .endpoints(cli.endpoints())
+                        .token(cli.token())
+                        .snapshotDirectory(null)
+                        .build();
+                Config config = client.config(InstanceSpec.of("i1", "prod", "any"))) {
+            assertThat(config.awaitServer(Duration.ofMinutes(2))).isTrue();
+            assertThat(config.snapshot().files().values())
+                    .extracting(FileContent::keys)
+                    .containsExactlyInAnyOrder(Map.of("pw", "a\"b", "n", "-1"), null, null);
+        }
+        cli.ok("", "agent", "prod/any", "--once", "--dir", home.resolve("out").toString());
+        assertThat(home.resolve("out/store.p12")).hasBinaryContent(BINARY);
+        assertThat(home.resolve("out/t.yaml")).hasContent("a: {{ b }}");
+        assertThat(home.resolve("out/conf.d/rules")).hasContent("{\"pw\": \"a\\\"b\", \"n\": -1}");
+        assertThat(run("diff staging/any prod")).contains("0 listed, 3 equal");
+    }
+
+    @Test
+    void sameBytesInAnotherFormat_areAReleaseThatARollbackUndoes() {
+        put("prod/format/a.yaml", "a: 1\n");
+        run("settings file prod/format/a.yaml --format text");
+
+        assertThat(put("prod/format/a.yaml", "a: 1\n")).contains("as release 2");
+        assertThat(refused("get prod/format/a.yaml a")).contains("has no keys");
+        run("rollback prod/format/a.yaml 1");
+        assertThat(run("get prod/format/a.yaml a")).isEqualTo("1\n");
+        assertThat(refused("settings file prod/format/a.yaml --format toml")).contains("contradicts");
+    }
+
+    @Test
+    void promotion_keepsSpecificKeysAndCommentsAndEncryptsAgain() {
+        put(
+                "staging/shop/a.yaml",
+                "db: {url: stage, ssl: true}\nsize: 2\nhosts: [a]\nkey: '{secret}hunter2'\npw: plain\n");
+        put("prod/shop/a.yaml", "# ours\ndb: {url: live}\nsize: 1\nhosts: [a, b]\nown: 1\npw: '{secret}old'\n");
+        run("settings file prod/shop/a.yaml --environment-key *.url");
+
+        assertThat(run("promote staging/shop prod --dry-run"))
+                .contains("~ size: 1 -> 2", "- hosts[1]: b", "skipped db.url", "skipped own")
+                .doesNotContain("hunter2");
+        assertThat(refused("promote staging/shop/a.yaml prod --key sise")).contains("Neither environment");
+        run("promote staging/shop/a.yaml prod --key db");
+        assertThat(run("get prod/shop/a.yaml")).contains("{url: live, ssl: true}\nsize: 1\n");
+        run("promote staging/shop prod --strategy atomic --wait");
+
+        assertThat(run("get prod/shop/a.yaml --reveal"))
+                .isEqualTo(
+                        "# ours\ndb: {url: live, ssl: true}\nsize: 2\nhosts: [a]\nown: 1\npw: 'plain'\nkey: \"hunter2\"\n");
+        assertThat(refused("get prod/shop/a.yaml pw")).contains("is a secret");
+        assertThat(run("get prod/shop/a.yaml key --reveal")).isEqualTo("hunter2\n");
+        assertThat(run("promote staging/shop prod")).contains("nothing to promote");
+        run("promote staging/shop prod --prune");
+        assertThat(refused("get prod/shop/a.yaml own")).contains("no such key");
+    }
+
+    @Test
+    void promotion_needsThePermissionsOfTheSource() throws IOException {
+        put("staging/vault/a.properties", "pw={secret}x\nadded={secret}y\n");
+        put("staging/hidden/a.properties", "a=1\n");
+        put("prod/vault/a.properties", "pw={secret}x\n");
+        run(
+                "token create ci --role scoped --grant staging/vault/*:read --grant prod/*/*:edit,release,read-secret --to ci.token");
+        var scoped = new InProcessCli(
+                home,
+                cli.endpoints(),
+                Files.readString(home.resolve("ci.token")).strip());
+
+        assertThat(scoped.ok("", "diff", "staging", "prod"))
+                .contains("pw: secret, not compared")
+                .doesNotContain("hidden");
+        assertThat(scoped.refused("", "promote", "staging/vault", "prod")).contains("read-secret");
+        assertThat(scoped.refused("", "promote", "staging/hidden", "prod")).contains("no such files");
+    }
+
+    @Test
+    void promotionAndEdit_passTheReleaseGate() throws Exception {
+        put("staging/gate/a.yaml", "n: 500\n");
+        put("strict/gate/a.yaml", "n: 1\n");
+        put("strict/gate/a.schema.json", "{\"properties\": {\"n\": {\"maximum\": 9}}}");
+        run("settings file strict/gate/a.yaml --schema a.schema.json");
+        assertThat(refused("promote staging/gate strict --dry-run")).contains("does not match its schema");
+        run("set staging/gate/a.yaml n 5");
+        assertThat(post("strict/promote", "{'from': 'staging', 'application': 'gate', 'digest': 'old'}"))
+                .contains("CONFLICT");
+        run("settings env strict --approvals 1");
+
+        assertThat(run("promote staging/gate strict"))
+                .contains("needs approval")
+                .isEqualTo(run("promote staging/gate strict"));
+        assertThat(edit("strict/gate/a.yaml", "echo 'n: 2' >")).contains("needs approval");
+        assertThat(run("get strict/gate/a.yaml n")).isEqualTo("1\n");
+    }
+
+    @Test
+    void edit_releasesAValidContentAndSavesAnInvalidOne() {
+        put("prod/edit/a.yaml", "a: 1\n");
+
+        assertThat(edit("prod/edit/a.yaml", "true")).contains("no changes");
+        assertThat(edit("prod/edit/a.yaml", "echo 'b: 2' >>")).contains("as release 2");
+        String saved = edit("prod/edit/a.yaml", "echo 'b: 3' >>").replaceFirst("(?s).*is saved in ([^\n]+).*", "$1");
+
+        assertThat(Path.of(saved)).hasContent("a: 1\nb: 2\nb: 3");
+        assertThat(run("get prod/edit/a.yaml")).isEqualTo("a: 1\nb: 2\n");
+    }
+
+    @Test
+    void slipsOnTheCommandLine_loseNothing() {
+        assertThat(put("prod/slips/a.yaml", "server:\n  port:8080\n")).contains("line 2 is read as one value");
+        assertThat(put("prod/slips/conf.d/a.conf", "x")).contains("prod/slips/default/conf.d/a.conf");
+        assertThat(refused("put prod/slips/a.yaml")).contains("--allow-empty");
+        assertThat(refused("set prod/slips/a.yaml heap -Xmx1g")).contains("put --");
+        run("set prod/slips/a.yaml handle @@team --profile qa");
+        assertThat(run("get prod/slips/a.yaml handle --profile qa")).isEqualTo("@@team\n");
+        run("put prod/slips/a.yaml --allow-empty");
+        assertThat(run("get prod/slips/a.yaml")).isEmpty();
+    }
+
+    @Test
+    void draftEdit_keepsLineEndsAndSecretsAndStoresNothing() throws Exception {
+        String edited = post(
+                "prod/apps/draft/files/a.properties/draft/edit",
+                "{'text': 'a=1\\r\\npw={secret}x\\r\\n', 'edits': [{'key': 'a', 'remove': true}, {'key': 'pw', 'value': 'y'}]}");
+
+        assertThat(edited)
+                .contains("\"text\":\"pw={secret}y\\r\\n\"", "\"value\":\"••••••\"", "\"line\":1,\"column\":4");
+        refused("get prod/draft/a.properties");
+    }
+
+    @Test
+    void validate_reportsEveryFileWithoutAServer() throws IOException {
+        Path files = Files.createDirectories(home.resolve("repo/orders/default"));
+        Files.writeString(
+                home.resolve("repo/attune.json"),
+                "{'files': [{'application': 'orders', 'file': 'c.yaml', 'schema': 's.json'}, {'application': 'orders', 'file': 't.yaml', 'format': 'text'}]}"
+                        .replace('\'', '"'));
+        Files.writeString(files.resolve("a.yaml"), "attune.import: [shared/x.yaml, comon.yaml]\n");
+        Files.writeString(files.resolve("b.yaml"), "attune.import: c.yaml\npw: '{secret}x'\n");
+        Files.writeString(files.resolve("c.yaml"), "n: many\n");
+        Files.writeString(files.resolve("s.json"), "{\"properties\": {\"n\": {\"type\": \"integer\"}}}");
+        Files.writeString(files.resolve("t.yaml"), "a: {{ b }}\n");
+        var offline = new InProcessCli(home, "not an address", "");
+
+        assertThat(offline.refused("", "validate", "repo"))
+                .contains(
+                        "repo/orders/default/a.yaml:1:32: error: import",
+                        "not given: shared/x.yaml",
+                        "c.yaml: error: does not match",
+                        "5 checked, 2 not valid");
+        offline.ok("", "validate", files + "/c.yaml");
+        assertThat(offline.refused("", "validate", files + "/c.yaml", "--schema", files + "/s.json"))
+                .contains("does not match");
+    }
+
+    private String run(String command) {
+        return cli.ok("", command.split(" ", -1));
+    }
+
+    private String refused(String command) {
+        return cli.refused("", command.split(" ", -1));
+    }
+
+    private String put(String arguments, String content) {
+        return cli.ok(content, ("put " + arguments).split(" ", -1));
+    }
+
+    private String edit(String file, String editor) {
+        var output = new ByteArrayOutputStream();
+        var stream = new PrintStream(output, true, StandardCharsets.UTF_8);
+        var environment = Map.of(
+                "HOME",
+                home.toString(),
+                "TMPDIR",
+                home.toString(),
+                "ATTUNE_ENDPOINTS",
+                cli.endpoints(),
+                "ATTUNE_TOKEN",
+                cli.token(),
+                "EDITOR",
+                editor);
+        AttuneCli.run(
+                new String[] {"edit", file, "--timeout", "120"},
+                new Terminal(InputStream.nullInputStream(), stream, stream, false),
+                environment,
+                home);
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Single quotes in the body stand for double quotes. */
+    private String post(String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(cli.endpoints() + "/api/v1/envs/" + path))
+                .header("Authorization", "Bearer " + cli.token())
+                .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+}

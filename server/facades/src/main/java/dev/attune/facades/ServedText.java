@@ -9,6 +9,7 @@ import dev.attune.model.config.Placeholders;
 import dev.attune.model.text.TextFile;
 import java.util.HashMap;
 import java.util.Map;
+import dev.attune.model.text.UnreadableTextException;
 
 /** A file's text for programs that read it by their own rules. */
 public final class ServedText {
@@ -42,4 +43,15 @@ public final class ServedText {
         literal.replaceAll((piece, text) -> text.replace("$${", "${"));
         return Placeholders.filled(value, literal);
     }
+
+/** Returns whether the content is not text, so that {@link #of} would alter it. */
+public static boolean isBinary(FileContent content) {
+if (content.keys() != null) return false;
+try {
+TextFile unused = TextFile.of(content.text());
+return false;
+} catch (UnreadableTextException e) {
+return true;
+}
+}
 }

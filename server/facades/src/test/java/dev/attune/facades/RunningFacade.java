@@ -25,6 +25,7 @@ import dev.attune.centre.rollouts.RolloutParts;
 import dev.attune.centre.secrets.SecretKeys;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.centre.subscribe.SharedSubscriptions;
+import dev.attune.config.format.Format;
 import dev.attune.http.Authorizer;
 import dev.attune.http.HttpListener;
 import dev.attune.http.HttpOptions;
@@ -148,12 +149,19 @@ public final class RunningFacade implements AutoCloseable {
 
     /** Releases a content in the environment {@code prod}. */
     public void release(String application, String file, String content) {
-        files.publish(
+publish(application, file, Bytes.utf8(content), Edit.because(""));
+}
+
+/** Releases a binary file in the environment {@code prod}. */
+public void release(String application, String file, Bytes content) {
+publish(application, file, content, Edit.because("").withFormat(Format.BINARY));
+}
+
+private void publish(String application, String file, Bytes content, Edit edit) {
+files.publish(
                         ADMIN,
                         new Coordinate("prod", application, Coordinate.DEFAULT_CLUSTER, file),
-                        Bytes.utf8(content),
-                        Edit.because(""))
-                .join();
+                        content, edit).join();
     }
 
     /** The port of the listener that is this much above the first. */

@@ -8,6 +8,8 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ServedText;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
@@ -154,7 +156,8 @@ final class Namespaces {
     }
 
     private static Map<String, String> configurations(FileContent content) {
-        Map<String, String> keys = content.keys();
+        if (ServedText.isBinary(content)) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, content.file() + " is a binary file, which Apollo's API cannot deliver.");
+Map<String, String> keys = content.keys();
         if (!isProperties(content.file()) || keys == null) return Map.of(CONTENT, ServedText.of(content));
         Map<String, String> written = new LinkedHashMap<>();
         // A key that is in no layer is a legacy alias, which only Attune's own clients get.

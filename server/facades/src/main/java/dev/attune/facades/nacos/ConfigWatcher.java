@@ -6,6 +6,7 @@ import dev.attune.centre.files.FileNameListener;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.facades.FollowedFiles;
+import dev.attune.facades.ServedText;
 import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -85,7 +86,9 @@ final class ConfigWatcher {
         FileContent content = update.files().get(0);
         Converted known = last;
         if (known == null || !known.from.equals(content) || !known.config.file().equals(file)) {
-            known = new Converted(content, NacosConfig.of(file, content));
+            // An error would also end the client's poll for its other files.
+if (ServedText.isBinary(content)) return Optional.empty();
+known = new Converted(content, NacosConfig.of(file, content));
             last = known;
         }
         return Optional.of(known.config);

@@ -187,13 +187,13 @@ final class EnvironmentRoutes implements Routes {
                 && !request.header("Accept").orElse("").contains(UNRESOLVED);
         List<String> form = List.of("text", request.path("name"), profiles, path, Boolean.toString(resolved));
         return shared(read(request, request.path("name"), profiles, label), form, found -> {
-            int dot = path.lastIndexOf('.') < 0 ? path.length() : path.lastIndexOf('.');
+            int dot = path.lastIndexOf('.') <= path.lastIndexOf('/') ? path.length() : path.lastIndexOf('.');
             List<ConfigUpdate> applications = List.of(found.own(), found.shared());
             for (String ending : PropertySources.listEndings(found.profiles()))
                 for (ConfigUpdate files : applications)
                     for (FileContent each : files.files())
                         if (each.file().equals(path.substring(0, dot) + ending + path.substring(dot)))
-                            return text(resolved ? resolve(found, ServedText.of(each, true)) : ServedText.of(each));
+                            return ServedText.isBinary(each) ? Reply.bytes(200, UNRESOLVED, each.text()) : text(resolved ? resolve(found, ServedText.of(each, true)) : ServedText.of(each));
             throw new AttuneException(ErrorCode.NOT_FOUND, "No such file: " + path);
         });
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
+import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -305,4 +306,11 @@ final class NacosHttpTest {
             }
         }
     }
+
+@Test
+void binaryFile_isNotServedAsText() throws Exception {
+nacos.release("site", "logo.png", Bytes.wrap(new byte[] {(byte) 0x89, 0, (byte) 0xff}));
+
+assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=logo.png&group=site", "")).startsWith("404");
+}
 }

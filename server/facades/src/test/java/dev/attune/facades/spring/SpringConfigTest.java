@@ -9,6 +9,8 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -101,4 +103,13 @@ final class SpringConfigTest {
                         .as(path + query)
                         .contains("ab${x}cd");
     }
+@Test
+void binaryFile_isServedByteForByte() throws Exception {
+Bytes logo = Bytes.wrap(new byte[] {(byte) 0x89, 0, (byte) 0xff});
+server.release("site", "logo.png", logo);
+
+try (InputStream in = URI.create("http://127.0.0.1:" + server.port(0) + "/site/default/main/logo.png").toURL().openStream()) {
+assertThat(Bytes.wrap(in.readAllBytes())).isEqualTo(logo);
+}
+}
 }

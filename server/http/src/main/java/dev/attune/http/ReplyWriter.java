@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Puts answers on the wire. Called on the request's loop. */
 final class ReplyWriter {
@@ -86,7 +87,7 @@ final class ReplyWriter {
             return ResponseStream.start(response, download, streams, principal);
         } else if (events != null) {
             if (raw.version() != HttpVersion.HTTP_2) response.setChunked(true);
-            events.accept(open(response, principal));
+            events.accept(open(raw, principal));
         } else {
             byte[] body = reply.body().unsafeArray();
             if (body.length <= SlicedWriter.SLICE_BYTES) return response.end(Buffer.buffer(body));
@@ -96,19 +97,28 @@ final class ReplyWriter {
         return Future.succeededFuture();
     }
 
-    /** A stream with a sign of life every now and then, which proxies take for traffic and clients do not see. */
-    private SseStream open(HttpServerResponse response, Principal principal) {
+    /** Opens a stream that stays open while it is idle. */
+    private SseStream open(HttpServerRequest raw, Principal principal) {
+HttpServerResponse response = raw.response();
         // Proxies that buffer would keep events back until their buffer is full.
         response.putHeader("X-Accel-Buffering", "no");
         SseStream stream = new SseStream(response, streams.memory().responses(), vertx.getOrCreateContext());
         Runnable forget = streams.add(principal, stream::close);
-        long timer = vertx.setPeriodic(heartbeat.toMillis(), tick -> stream.heartbeat());
-        stream.onEnd(() -> {
-            forget.run();
-            vertx.cancelTimer(timer);
-        });
-        response.closeHandler(gone -> stream.gone());
-        stream.heartbeat();
-        return stream;
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+stream.onEnd(() -> {
+forget.run();
+ended.complete(null);
+});
+response.closeHandler(gone -> stream.gone());
+if ("application/json".equals(response.headers().get("Content-Type"))) {
+// Clients parse every chunk as a document, so a JSON stream can have no heartbeat.
+IdleTimeouts.suspendUntil(raw.connection(), ended);
+response.writeHead();
+} else {
+long timer = vertx.setPeriodic(heartbeat.toMillis(), tick -> stream.heartbeat());
+ended.thenRun(() -> vertx.cancelTimer(timer));
+stream.heartbeat();
+}
+return stream;
     }
 }

@@ -27,7 +27,6 @@ public final class SseStream {
 
     private final HttpServerResponse response;
     private final MemoryShare memory;
-    private final String filler;
     private final Runnable wake = this::resume;
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicBoolean refused = new AtomicBoolean();
@@ -44,8 +43,7 @@ public final class SseStream {
         this.loop = loop;
         this.memory = memory;
         this.response = response;
-        this.filler = "application/json".equals(response.headers().get("Content-Type")) ? " " : ":\n\n";
-    }
+        }
 
     /**
      * Sends an event, or returns false without sending when the buffer is full; then {@link #onRoom} tells when to go
@@ -111,9 +109,9 @@ public final class SseStream {
             write(Buffer.buffer(line.size() + 1).appendBytes(line.unsafeArray()).appendString("\n"));
     }
 
-    /** Sends a comment, or in a JSON stream a space, which clients ignore, so that a dead connection is noticed. */
+    /** Sends a comment, which clients ignore, so that a dead connection is noticed. */
     public void heartbeat() {
-        if (!closed.get() && waiting.get() < BUFFER_BYTES_MAX) write(Buffer.buffer(filler));
+        if (!closed.get() && waiting.get() < BUFFER_BYTES_MAX) write(Buffer.buffer(":\n\n"));
     }
 
     /** Sets who is told that there is room again after a refusal. */

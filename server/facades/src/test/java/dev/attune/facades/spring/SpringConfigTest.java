@@ -9,8 +9,10 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -108,8 +110,8 @@ void binaryFile_isServedByteForByte() throws Exception {
 Bytes logo = Bytes.wrap(new byte[] {(byte) 0x89, 0, (byte) 0xff});
 server.release("site", "logo.png", logo);
 
-try (InputStream in = URI.create("http://127.0.0.1:" + server.port(0) + "/site/default/main/logo.png").toURL().openStream()) {
-assertThat(Bytes.wrap(in.readAllBytes())).isEqualTo(logo);
-}
+HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port(0) + "/site/default/main/logo.png")).header("X-Config-Token", "reader").build();
+
+assertThat(HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofByteArray()).body()).isEqualTo(logo.unsafeArray());
 }
 }

@@ -7,9 +7,9 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.text.TextFile;
+import dev.attune.model.text.UnreadableTextException;
 import java.util.HashMap;
 import java.util.Map;
-import dev.attune.model.text.UnreadableTextException;
 
 /** A file's text for programs that read it by their own rules. */
 public final class ServedText {
@@ -44,14 +44,14 @@ public final class ServedText {
         return Placeholders.filled(value, literal);
     }
 
-/** Returns whether the content is not text, so that {@link #of} would alter it. */
-public static boolean isBinary(FileContent content) {
-if (content.keys() != null) return false;
-try {
-TextFile unused = TextFile.of(content.text());
-return false;
-} catch (UnreadableTextException e) {
-return true;
-}
-}
+    /** Returns whether the content is not text, so that {@link #of} would alter it. */
+    public static boolean isBinary(FileContent content) {
+        if (content.keys() != null) return false;
+        try {
+            TextFile unused = TextFile.of(content.text());
+            return false;
+        } catch (UnreadableTextException e) {
+            return true;
+        }
+    }
 }

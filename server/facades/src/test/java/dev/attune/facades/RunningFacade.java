@@ -149,19 +149,17 @@ public final class RunningFacade implements AutoCloseable {
 
     /** Releases a content in the environment {@code prod}. */
     public void release(String application, String file, String content) {
-publish(application, file, Bytes.utf8(content), Edit.because(""));
-}
+        publish(application, file, Bytes.utf8(content), Edit.because(""));
+    }
 
-/** Releases a binary file in the environment {@code prod}. */
-public void release(String application, String file, Bytes content) {
-publish(application, file, content, Edit.because("").withFormat(Format.BINARY));
-}
+    /** Releases a binary file in the environment {@code prod}. */
+    public void release(String application, String file, Bytes content) {
+        publish(application, file, content, Edit.because("").withFormat(Format.BINARY));
+    }
 
-private void publish(String application, String file, Bytes content, Edit edit) {
-files.publish(
-                        ADMIN,
-                        new Coordinate("prod", application, Coordinate.DEFAULT_CLUSTER, file),
-                        content, edit).join();
+    private void publish(String application, String file, Bytes content, Edit edit) {
+        files.publish(ADMIN, new Coordinate("prod", application, Coordinate.DEFAULT_CLUSTER, file), content, edit)
+                .join();
     }
 
     /** The port of the listener that is this much above the first. */

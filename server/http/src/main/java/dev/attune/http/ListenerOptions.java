@@ -24,8 +24,8 @@ final class ListenerOptions {
                 .setHost(options.host())
                 .setPort(options.port())
                 .setTcpNoDelay(true)
-// Detects a lost client whose idle timeout is suspended.
-.setTcpKeepAlive(true)
+                // Detects a lost client whose idle timeout is suspended.
+                .setTcpKeepAlive(true)
                 .setIdleTimeout((int) options.pace().idle().toMillis())
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setMaxInitialLineLength(URL_BYTES_MAX)

@@ -99,26 +99,26 @@ final class ReplyWriter {
 
     /** Opens a stream that stays open while it is idle. */
     private SseStream open(HttpServerRequest raw, Principal principal) {
-HttpServerResponse response = raw.response();
+        HttpServerResponse response = raw.response();
         // Proxies that buffer would keep events back until their buffer is full.
         response.putHeader("X-Accel-Buffering", "no");
         SseStream stream = new SseStream(response, streams.memory().responses(), vertx.getOrCreateContext());
         Runnable forget = streams.add(principal, stream::close);
         CompletableFuture<Void> ended = new CompletableFuture<>();
-stream.onEnd(() -> {
-forget.run();
-ended.complete(null);
-});
-response.closeHandler(gone -> stream.gone());
-if ("application/json".equals(response.headers().get("Content-Type"))) {
-// Clients parse every chunk as a document, so a JSON stream can have no heartbeat.
-IdleTimeouts.suspendUntil(raw.connection(), ended);
-response.writeHead();
-} else {
-long timer = vertx.setPeriodic(heartbeat.toMillis(), tick -> stream.heartbeat());
-ended.thenRun(() -> vertx.cancelTimer(timer));
-stream.heartbeat();
-}
-return stream;
+        stream.onEnd(() -> {
+            forget.run();
+            ended.complete(null);
+        });
+        response.closeHandler(gone -> stream.gone());
+        if ("application/json".equals(response.headers().get("Content-Type"))) {
+            // Clients parse every chunk as a document, so a JSON stream can have no heartbeat.
+            IdleTimeouts.suspendUntil(raw.connection(), ended);
+            response.writeHead();
+        } else {
+            long timer = vertx.setPeriodic(heartbeat.toMillis(), tick -> stream.heartbeat());
+            ended.thenRun(() -> vertx.cancelTimer(timer));
+            stream.heartbeat();
+        }
+        return stream;
     }
 }

@@ -43,7 +43,7 @@ public final class SseStream {
         this.loop = loop;
         this.memory = memory;
         this.response = response;
-        }
+    }
 
     /**
      * Sends an event, or returns false without sending when the buffer is full; then {@link #onRoom} tells when to go

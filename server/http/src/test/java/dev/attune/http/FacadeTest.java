@@ -131,23 +131,24 @@ final class FacadeTest {
         assertThat(get("//", "")).endsWith("toy: INVALID_ARGUMENT");
     }
 
-@Test
-void idleJsonStream_staysOpenAndHasOnlyDocumentsAsChunks() throws Exception {
-CompletableFuture<SseStream> opened = new CompletableFuture<>();
-running.table.add(Route.get("/lines", Permission.PUBLIC, "lines", request -> Reply.jsonLines(opened::complete).now()));
-running.listen(HttpOptions.loopback(0).withPace(HttpTimeouts.usual().withIdle(Duration.ofSeconds(3))));
-try (RunningListener.Wire wire = running.connect()) {
-wire.send("GET /lines HTTP/1.1\nHost: x\nConnection: close\n\n");
-SseStream stream = opened.get(1, TimeUnit.MINUTES);
-try (RunningListener.Wire idle = running.connect()) {
-idle.send("GET /other HTTP/1.1\nHost: x\n\n");
-assertThat(idle.rest()).startsWith("HTTP/1.1 404");
-}
+    @Test
+    void idleJsonStream_staysOpenAndHasOnlyDocumentsAsChunks() throws Exception {
+        CompletableFuture<SseStream> opened = new CompletableFuture<>();
+        running.table.add(Route.get("/lines", Permission.PUBLIC, "lines", request -> Reply.jsonLines(opened::complete)
+                .now()));
+        running.listen(HttpOptions.loopback(0).withPace(HttpTimeouts.usual().withIdle(Duration.ofSeconds(3))));
+        try (RunningListener.Wire wire = running.connect()) {
+            wire.send("GET /lines HTTP/1.1\nHost: x\nConnection: close\n\n");
+            SseStream stream = opened.get(1, TimeUnit.MINUTES);
+            try (RunningListener.Wire idle = running.connect()) {
+                idle.send("GET /other HTTP/1.1\nHost: x\n\n");
+                assertThat(idle.rest()).startsWith("HTTP/1.1 404");
+            }
 
-stream.sendLine(Bytes.utf8("{}"));
-stream.close();
+            stream.sendLine(Bytes.utf8("{}"));
+            stream.close();
 
-assertThat(wire.rest()).endsWith("\r\n\r\n3\r\n{}\n\r\n0\r\n\r\n");
-}
-}
+            assertThat(wire.rest()).endsWith("\r\n\r\n3\r\n{}\n\r\n0\r\n\r\n");
+        }
+    }
 }

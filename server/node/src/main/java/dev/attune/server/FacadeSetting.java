@@ -125,7 +125,9 @@ final class FacadeSetting {
     private Optional<AnonymousToken> anonymousToken(@Nullable String file) throws IOException {
         if (file == null) return Optional.empty();
         String token = PrivateFile.readPrivate(Path.of(file));
-        if (!TokenService.isToken(token)) throw refused("anonymous: " + file + " holds no token");
+        if (!TokenService.isToken(token))
+            throw refused(
+                    "anonymous: " + file + " holds no token (expected: one that attune token create has printed)");
         return Optional.of(new AnonymousToken(Path.of(file), token));
     }
 

@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -48,5 +49,24 @@ record ApolloCaller(Principal caller, InstanceSpec instance) {
                 instance.dataCentre(),
                 instance.ip(),
                 instance.labels());
+    }
+
+    /** Returns this caller with its cluster and data center spelled as among these overlays. An exact match takes precedence. */
+    ApolloCaller withSpellingOf(List<String> overlays) {
+        return new ApolloCaller(
+                caller,
+                new InstanceSpec(
+                        instance.id(),
+                        instance.environment(),
+                        instance.application(),
+                        findSpelling(instance.cluster(), overlays),
+                        findSpelling(instance.dataCentre(), overlays),
+                        instance.ip(),
+                        instance.labels()));
+    }
+
+    private static String findSpelling(String name, List<String> overlays) {
+        if (overlays.contains(name)) return name;
+        return overlays.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name);
     }
 }

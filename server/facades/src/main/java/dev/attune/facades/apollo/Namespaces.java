@@ -93,6 +93,18 @@ final class Namespaces {
         return settings.watchName(asker.caller(), asker.instance().environment(), fileOf(namespace), listener);
     }
 
+    /** Returns the caller with its cluster and data center spelled as in the overlays of this file. */
+    CompletableFuture<ApolloCaller> matchOverlays(ApolloCaller asker, Coordinate file) {
+        if (asker.instance().cluster().equals(Coordinate.DEFAULT_CLUSTER)
+                && asker.instance().dataCentre().isEmpty()) return CompletableFuture.completedFuture(asker);
+        return files.list(asker.caller(), file.environment(), file.application(), ReadLevel.STALE)
+                .thenApply(listing -> asker.withSpellingOf(listing.files().stream()
+                        .map(FileListing.Entry::file)
+                        .filter(each -> each.file().equals(file.file()))
+                        .map(Coordinate::cluster)
+                        .toList()));
+    }
+
     private static Optional<Coordinate> named(String wanted, FileListing listing) {
         Coordinate found = null;
         for (FileListing.Entry each : listing.files()) {
@@ -128,8 +140,9 @@ final class Namespaces {
                         : CompletableFuture.completedFuture(found))
                 .thenCompose(sources -> {
                     List<CompletableFuture<ConfigUpdate>> all = sources.stream()
-                            .map(each ->
-                                    followed.now(asker.caller(), asker.as(each.application()), Set.of(each.file())))
+                            .map(each -> matchOverlays(asker, each)
+                                    .thenCompose(matched -> followed.now(
+                                            asker.caller(), matched.as(each.application()), Set.of(each.file()))))
                             .toList();
                     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                             .thenApply(done -> served(
@@ -156,8 +169,11 @@ final class Namespaces {
     }
 
     private static Map<String, String> configurations(FileContent content) {
-        if (ServedText.isBinary(content)) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, content.file() + " is a binary file, which Apollo's API cannot deliver.");
-Map<String, String> keys = content.keys();
+        if (ServedText.isBinary(content))
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    content.file() + " is a binary file, which Apollo's API cannot deliver.");
+        Map<String, String> keys = content.keys();
         if (!isProperties(content.file()) || keys == null) return Map.of(CONTENT, ServedText.of(content));
         Map<String, String> written = new LinkedHashMap<>();
         // A key that is in no layer is a legacy alias, which only Attune's own clients get.

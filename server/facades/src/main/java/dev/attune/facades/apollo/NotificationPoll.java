@@ -67,7 +67,7 @@ final class NotificationPoll {
         keepOpen(namespaces.watchCandidates(asker, namespace, candidates));
         namespaces
                 .findSources(asker, namespace, ReadLevel.STALE)
-                .thenAccept(sources -> {
+                .thenCompose(sources -> {
                     if (known > 0 && sources.settingsRevision() > known) changed(namespace, sources.settingsRevision());
                     List<Coordinate> followed = new ArrayList<>(sources.files());
                     String application = asker.instance().application();
@@ -82,14 +82,18 @@ final class NotificationPoll {
                             .filter(each -> each.application().equals(application))
                             .map(Coordinate::file)
                             .toList());
-                    for (Coordinate each : followed) follow(namespace, each, Math.max(0, known));
+                    return CompletableFuture.allOf(followed.stream()
+                            .map(each -> namespaces
+                                    .matchOverlays(asker, each)
+                                    .thenAccept(matched -> follow(matched, namespace, each, Math.max(0, known))))
+                            .toArray(CompletableFuture<?>[]::new));
                 })
                 .whenComplete((done, failure) -> {
                     if (failure != null) answer.completeExceptionally(failure);
                 });
     }
 
-    /** Reports a file that becomes public or private, and an own file whose name differs in letter case. */
+    /** Reports a file that becomes public or private, and an own file whose name or overlay differs in letter case. */
     private final class CandidateListener implements FileNameListener {
         private final String namespace;
         private final CompletableFuture<List<String>> followedNames = new CompletableFuture<>();
@@ -104,7 +108,9 @@ final class NotificationPoll {
             if (settings) NotificationPoll.this.changed(namespace, revision);
             else if (file.application().equals(asker.instance().application()))
                 followedNames.thenAccept(names -> {
-                    if (!names.contains(file.file())) NotificationPoll.this.changed(namespace, revision);
+                    if (!names.contains(file.file())
+                            || !asker.withSpellingOf(List.of(file.cluster())).equals(asker))
+                        NotificationPoll.this.changed(namespace, revision);
                 });
         }
 
@@ -115,10 +121,10 @@ final class NotificationPoll {
         }
     }
 
-    private void follow(String namespace, Coordinate file, long known) {
+    private void follow(ApolloCaller matched, String namespace, Coordinate file, long known) {
         SubscriptionService.Subscription following;
         try {
-            following = namespaces.follow(asker, file, known, new FollowedFiles.Listener() {
+            following = namespaces.follow(matched, file, known, new FollowedFiles.Listener() {
                 @Override
                 public void gets(ConfigUpdate update) {
                     if (!update.files().isEmpty() || !update.removed().isEmpty()) changed(namespace, update.revision());
@@ -127,7 +133,7 @@ final class NotificationPoll {
                 @Override
                 public void ended(AttuneException why) {
                     // The client knows a revision that a centre restored from a backup has not reached: it begins anew.
-                    if (why.code() == ErrorCode.FUTURE_REVISION) follow(namespace, file, 0);
+                    if (why.code() == ErrorCode.FUTURE_REVISION) follow(matched, namespace, file, 0);
                     else answer.completeExceptionally(why);
                 }
             });

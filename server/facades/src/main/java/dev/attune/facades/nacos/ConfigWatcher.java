@@ -87,8 +87,8 @@ final class ConfigWatcher {
         Converted known = last;
         if (known == null || !known.from.equals(content) || !known.config.file().equals(file)) {
             // An error would also end the client's poll for its other files.
-if (ServedText.isBinary(content)) return Optional.empty();
-known = new Converted(content, NacosConfig.of(file, content));
+            if (ServedText.isBinary(content)) return Optional.empty();
+            known = new Converted(content, NacosConfig.of(file, content));
             last = known;
         }
         return Optional.of(known.config);

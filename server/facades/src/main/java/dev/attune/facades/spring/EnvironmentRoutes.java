@@ -193,7 +193,9 @@ final class EnvironmentRoutes implements Routes {
                 for (ConfigUpdate files : applications)
                     for (FileContent each : files.files())
                         if (each.file().equals(path.substring(0, dot) + ending + path.substring(dot)))
-                            return ServedText.isBinary(each) ? Reply.bytes(200, UNRESOLVED, each.text()) : text(resolved ? resolve(found, ServedText.of(each, true)) : ServedText.of(each));
+                            return ServedText.isBinary(each)
+                                    ? Reply.bytes(200, UNRESOLVED, each.text())
+                                    : text(resolved ? resolve(found, ServedText.of(each, true)) : ServedText.of(each));
             throw new AttuneException(ErrorCode.NOT_FOUND, "No such file: " + path);
         });
     }

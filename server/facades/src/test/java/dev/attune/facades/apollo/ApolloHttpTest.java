@@ -2,10 +2,12 @@ package dev.attune.facades.apollo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.centre.files.Edit;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -118,6 +120,37 @@ final class ApolloHttpTest {
 
             assertThat(open.call("GET", "/configs/vault/default/application", ""))
                     .contains("ab${x}cd", "$${y}");
+        }
+    }
+
+    private void releaseOverlay(String content) {
+        server.files
+                .publish(
+                        RunningFacade.ADMIN,
+                        new Coordinate("prod", "zoned", "sh", "zone.properties"),
+                        Bytes.utf8(content),
+                        Edit.because(""))
+                .join();
+    }
+
+    @Test
+    void clusterAndDataCenter_matchInAnyLetterCase() throws Exception {
+        server.release("zoned", "zone.properties", "k=default");
+        for (String content : List.of("k=created", "k=changed")) {
+            String known = "[{\"namespaceName\":\"zone\",\"notificationId\":" + server.keyspace.revision() + "}]";
+            CompletableFuture<HttpResponse<String>> poll = server.send(
+                    "GET",
+                    "/notifications/v2?"
+                            + RunningFacade.form("appId", "zoned", "cluster", "SH", "notifications", known),
+                    "");
+            assertThat(server.call("GET", "/configfiles/zoned/bj/zone", "")).contains("k=default");
+
+            releaseOverlay(content);
+
+            assertThat(awaitNotification(poll)).isPositive();
+            for (String place : List.of("SH/zone", "default/zone?dataCenter=Sh"))
+                assertThat(server.call("GET", "/configfiles/zoned/" + place, ""))
+                        .contains(content);
         }
     }
 }

@@ -307,10 +307,11 @@ final class NacosHttpTest {
         }
     }
 
-@Test
-void binaryFile_isNotServedAsText() throws Exception {
-nacos.release("site", "logo.png", Bytes.wrap(new byte[] {(byte) 0x89, 0, (byte) 0xff}));
+    @Test
+    void binaryFile_isNotServedAsText() throws Exception {
+        nacos.release("site", "logo.png", Bytes.wrap(new byte[] {(byte) 0x89, 0, (byte) 0xff}));
 
-assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=logo.png&group=site", "")).startsWith("404");
-}
+        assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=logo.png&group=site", ""))
+                .startsWith("404");
+    }
 }

@@ -105,13 +105,20 @@ final class SpringConfigTest {
                         .as(path + query)
                         .contains("ab${x}cd");
     }
-@Test
-void binaryFile_isServedByteForByte() throws Exception {
-Bytes logo = Bytes.wrap(new byte[] {(byte) 0x89, 0, (byte) 0xff});
-server.release("site", "logo.png", logo);
 
-HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port(0) + "/site/default/main/logo.png")).header("X-Config-Token", "reader").build();
+    @Test
+    void binaryFile_isServedByteForByte() throws Exception {
+        Bytes logo = Bytes.wrap(new byte[] {(byte) 0x89, 0, (byte) 0xff});
+        server.release("site", "logo.png", logo);
 
-assertThat(HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofByteArray()).body()).isEqualTo(logo.unsafeArray());
-}
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + server.port(0) + "/site/default/main/logo.png"))
+                .header("X-Config-Token", "reader")
+                .build();
+
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.ofByteArray())
+                        .body())
+                .isEqualTo(logo.unsafeArray());
+    }
 }

@@ -8,6 +8,7 @@ import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.model.config.InstanceSpec;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ApplyTest extends SharedNodeFixture {
@@ -30,6 +31,7 @@ final class ApplyTest extends SharedNodeFixture {
     }
 
     @Test
+    @Tag("full")
     void wrongImportInALaterRequest_releasesNothing() throws Exception {
         write("large/zshared/default/db.yaml", "host: db\n");
         for (int i = 100; i < 520; i++)

@@ -169,6 +169,16 @@ final class CommandLineIT {
     }
 
     @Test
+    void completion_insertsTheNamesThatTheCommandPrints() throws Exception {
+        Path script = Files.writeString(directory.resolve("names.sh"), attune.runOrFail("completion"));
+
+        String commands = "source '" + script + "'; attune() { [ \"$2\" = \"--line=$COMP_LINE\" ] && echo prod/a:b/; };"
+                + " COMP_LINE='attune get prod/a:'; COMP_POINT=${#COMP_LINE}; _complete_attune_names; echo \"${COMPREPLY[@]}\"";
+        assertThat(ProcessLauncher.of("bash", "-c", commands).runOrFail().strip())
+                .isEqualTo("b/");
+    }
+
+    @Test
     void tokenWithDays_isListedWithItsEnd() throws Exception {
         attune.runOrFail("token", "create", "brief", "--role", "reader", "--days", "3", "--to", "brief-token");
 

@@ -25,7 +25,7 @@ public record Page(String name, List<String> commands, Map<String, String> files
     private static final int CODE_INDENT = 4;
 
     /** Returns the project's root directory. */
-    static Path root() {
+    public static Path root() {
         Path here = Path.of("").toAbsolutePath();
         return Files.isDirectory(here.resolve("docs"))
                 ? here

@@ -1,13 +1,26 @@
 package dev.attune.autopilot.tuning.engine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.apply.DriftRequest;
+import dev.attune.api.apply.DriftState;
+import dev.attune.api.apply.FileDrift;
+import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.centre.apply.ApplyService;
+import dev.attune.centre.apply.SourceRef;
+import dev.attune.centre.audit.Audit;
+import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.files.PublishResult;
+import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.files.TunedKey;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.secrets.Secrets;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.SystemKeys;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +76,42 @@ class TunedDeploymentTest {
                         .join()
                         .keys())
                 .isEmpty();
+    }
+
+    @Test
+    void apply_showsNoDriftAndKeepsTheTunedValue() {
+        Audit audit = new Audit(fixture.clock);
+        ChangeService changes =
+                new ChangeService(fixture.reads, fixture.writes, fixture.services.rollouts(), audit, fixture.clock);
+        ApplyService apply = new ApplyService(
+                fixture.keyspace,
+                fixture.writes,
+                Secrets.none(),
+                new SettingsService(fixture.reads, audit),
+                changes,
+                audit,
+                Runnable::run);
+        SourceRef source = new SourceRef("prod", "git");
+        for (String color : List.of("blue", "green")) {
+            String text = REPOSITORY.replace("red", color);
+            List<DesiredFile> files = List.of(new DesiredFile(
+                    "orders/default/application.yaml",
+                    "a",
+                    Base64.getEncoder().encodeToString(text.getBytes(UTF_8)),
+                    null,
+                    null));
+
+            apply.submit(TuningFixture.ANA, source, new SourceChangeRequest(null, "", true, true, files))
+                    .join();
+
+            assertThat(fixture.value()).isEqualTo("150");
+            assertThat(nextRefusal()).isNotEqualTo("PINNED");
+            assertThat(apply.compare(TuningFixture.ANA, source, new DriftRequest(null, files))
+                            .join()
+                            .files())
+                    .extracting(FileDrift::kind)
+                    .containsExactly(DriftState.SAME);
+        }
     }
 
     @Test

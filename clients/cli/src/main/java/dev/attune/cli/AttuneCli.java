@@ -63,8 +63,12 @@ public final class AttuneCli {
                         .map(code -> String.format(Locale.ROOT, "  %3d  %s", code.number(), code.meaning()))
                         .collect(Collectors.joining("%n", ORIGINS + "%nExit codes:%n", "")));
         configure(commands, terminal);
-        // A value such as @daily is not the name of a file of arguments.
-        commands.setExpandAtFiles(arguments.length > 0 && arguments[0].startsWith("@"));
+        // A value such as @daily, or a program's @body.json, is not the name of a file of arguments.
+        String name = Arrays.stream(arguments)
+                .filter(commands.getSubcommands()::containsKey)
+                .findFirst()
+                .orElse("");
+        commands.setExpandAtFiles(!name.equals("set") && !name.equals("exec"));
         commands.setExecutionExceptionHandler((failure, command, parsed) -> fail(failure, terminal, parsed));
         int exit = commands.execute(ExecCommand.named(arguments));
         terminal.out().flush();

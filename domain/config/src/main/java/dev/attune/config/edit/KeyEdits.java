@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,10 @@ public final class KeyEdits {
     /** Removes a single value, never a map, from a file whose suffix selects its format. Fails as {@link #apply} does. */
     public static Bytes remove(String file, Bytes text, String key) {
         Document document = Document.stored(file, text);
-        if (get(document, key, null).isEmpty()) throw noSuchKey(document, key);
+        requireKeys(document);
+        if (IntStream.range(0, document.documents().size())
+                .noneMatch(i -> document.documents().get(i).keys().containsKey(findName(document, i, key))))
+            throw noSuchKey(document, key);
         return apply(document, KeyEdit.remove(key)).bytes();
     }
 
@@ -111,8 +115,10 @@ public final class KeyEdits {
     private static Document removeFromScope(Document file, KeyEdit edit) {
         Document result = file;
         boolean found = false;
+        boolean allProfiles =
+                edit.profile() == null && file.documents().stream().noneMatch(Part::isForAll);
         for (int i = file.documents().size() - 1; i >= 0; i--) {
-            if (!isInScope(file, i, edit.profile())) continue;
+            if (!allProfiles && !isInScope(file, i, edit.profile())) continue;
             String key = findName(result, i, edit.key());
             DocumentEditor editor = new DocumentEditor(result, i, KeyEdits::allowNoOtherKey);
             if (!editor.contains(key)) continue;
@@ -124,7 +130,7 @@ public final class KeyEdits {
             result = editor.remove(key);
             found = true;
             // The list of a later document replaces that of an earlier one, whose elements are not meant.
-            if (key.endsWith("]")) break;
+            if (!allProfiles && key.endsWith("]")) break;
         }
         if (!found) throw noSuchKey(file, edit.key());
         return result;

@@ -117,6 +117,7 @@ a: &x {t: 1}¶b: {<<: *x} ¦ b.t ¦ - ¦ comes from an anchor
         Document file = parse(
                 suffix, "# head¶" + PROFILE + ": dev¶url: d¶" + separator + "¶" + PROFILE + ": prod¶url: p¶# end");
 
+        assertThat(KeyEdits.apply(file, KeyEdit.remove("url")).values()).containsExactly("dev", "prod");
         file = KeyEdits.apply(file, KeyEdit.set("timeout", "5"));
         file = KeyEdits.apply(file, new KeyEdit("url", "x", null, "dev"));
         file = KeyEdits.apply(file, new KeyEdit("url", null, null, "prod"));

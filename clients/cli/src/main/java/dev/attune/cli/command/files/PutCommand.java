@@ -2,10 +2,10 @@ package dev.attune.cli.command.files;
 
 import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
-import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.tuning.PolicyPreview;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.config.edit.TypoFinder;
@@ -62,9 +62,6 @@ public final class PutCommand implements Callable<Integer> {
             description = "Also set the format of the file: properties, yaml, json, toml, xml, text or binary.")
     @Nullable Format format;
 
-    @Option(names = "--allow-empty", description = "Empty the file if standard input is empty.")
-    boolean allowEmpty;
-
     public PutCommand(CommandContext context) {
         this.context = context;
     }
@@ -76,13 +73,12 @@ public final class PutCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--text and -f cannot be used together");
         byte[] text = given != null
                 ? given.getBytes(StandardCharsets.UTF_8)
-                : InputReader.read(source == null ? "-" : source, context.terminal(), context.workingDirectory());
+                : EmptyPipeCheck.readContent(context, file.environment(), source == null ? "-" : source);
         if (secret && format == Format.BINARY)
             throw new IllegalArgumentException(
                     "--secret: a binary file cannot be encrypted (expected: a text, such as PEM or Base64)");
         var api = new FileApi(context.client());
-        if (text.length == 0 && given == null && !allowEmpty && InputReader.isPipe(source == null ? "-" : source))
-            checkEmptyPipe(api, file);
+
         ApiResponse<PublishResponse> release = api.put(file, secret ? markAsSecret(text) : text, message, base, format);
         context.answer(
                 release.json(),
@@ -95,13 +91,6 @@ public final class PutCommand implements Callable<Integer> {
         if (release.body().info().release() == 1) explainOverlay(api, file);
         PolicyPreview.print(context, file, text);
         return ReleaseWarnings.of(context, file, release.body());
-    }
-
-    private void checkEmptyPipe(FileApi api, Coordinate file) {
-        String problem = "the input is empty; the command before the pipe may have failed";
-        if (api.findContent(file).filter(current -> current.bytes().length > 0).isPresent())
-            throw new IllegalArgumentException(problem + " (expected: a content, or --allow-empty to empty the file)");
-        context.terminal().say("warning: " + problem);
     }
 
     /** The third part of an address is an overlay, which is easily taken for a folder. */

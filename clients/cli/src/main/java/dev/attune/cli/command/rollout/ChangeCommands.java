@@ -13,10 +13,10 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
-import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.output.Table;
@@ -119,7 +119,7 @@ public final class ChangeCommands {
             ApiClient client = context.client();
             List<ChangeRequest.Edit> edits = new ArrayList<>();
             for (Map.Entry<String, String> put : puts.entrySet()) {
-                byte[] text = InputReader.readContent(put.getValue(), context.terminal(), context.workingDirectory());
+                byte[] text = EmptyPipeCheck.readContent(context, environment, put.getValue());
                 Coordinate file = FileAddress.parse(environment + "/" + put.getKey(), null);
                 long base = base(client, file);
                 edits.add(toEdit(file, base, base == 0 ? text : keepTunedValues(client, file, text)));

@@ -7,10 +7,10 @@ import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileArgument;
-import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.output.Table;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
@@ -102,7 +102,8 @@ public final class GrayCommands {
             EncodedContent content = EncodedContent.of(
                     source == null
                             ? null
-                            : InputReader.readContent(source, context.terminal(), context.workingDirectory()));
+                            : EmptyPipeCheck.readContent(
+                                    context, argument.file().environment(), source));
             var body = new GrayRuleRequest(
                     content.text(), applications, addresses, labels, percent, position, content.base64());
             var done = context.client()

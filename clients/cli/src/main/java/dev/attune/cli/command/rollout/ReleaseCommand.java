@@ -5,9 +5,9 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
-import dev.attune.cli.command.support.InputReader;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     private StartRolloutRequest body() throws IOException {
         List<StartRolloutRequest.Edit> files = new ArrayList<>();
         for (Map.Entry<String, String> put : puts.entrySet()) {
-            byte[] text = InputReader.readContent(put.getValue(), context.terminal(), context.workingDirectory());
+            byte[] text = EmptyPipeCheck.readContent(context, environment, put.getValue());
             files.add(toEdit(put.getKey(), text, null, null, null));
         }
         Map<String, Map<String, String>> changed = new LinkedHashMap<>();

@@ -35,20 +35,6 @@ public final class InputReader {
         return bytes;
     }
 
-    /** Reads the content of a release, and refuses an empty pipe. */
-    public static byte[] readContent(String source, Terminal terminal, Path workingDirectory) throws IOException {
-        byte[] bytes = read(source, terminal, workingDirectory);
-        if (bytes.length == 0 && isPipe(source))
-            throw new IllegalArgumentException(
-                    "the input is empty; the command before the pipe may have failed (expected: a content, or an empty local file)");
-        return bytes;
-    }
-
-    /** Returns whether a source is standard input or the shell's substitution of a process. */
-    public static boolean isPipe(String source) {
-        return source.equals("-") || source.equals("/dev/stdin") || source.startsWith("/dev/fd/");
-    }
-
     /** Returns a content as text, or one line with its size and digest if it is not text. */
     public static String describe(byte[] bytes) {
         try {

@@ -107,6 +107,13 @@ public final class LeaseClock {
         changed = true;
     }
 
+    /** Forgets the deadline of a revoked lease, so that a new lease with the same id does not inherit it. */
+    public synchronized void revoked(long id) {
+        Running lease = running.get(id);
+        // An expiry that is on its way would end the new lease too, so keep-alives must still fail.
+        if (lease != null && !lease.ending) ended(id);
+    }
+
     private Running require(long id) {
         if (!leading) throw new AttuneException(ErrorCode.NOT_LEADER, "Only the leader keeps the time of leases.");
         if (claimed) reconcile();

@@ -122,6 +122,11 @@ public final class NodeCore implements AutoCloseable {
             }
 
             @Override
+            public void leaseRevoked(long id) {
+                clock.revoked(id);
+            }
+
+            @Override
             public void restored(long revision) {
                 learnMembers(parts.addresses());
                 clock.leasesChanged();

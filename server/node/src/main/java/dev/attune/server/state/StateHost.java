@@ -3,7 +3,10 @@ package dev.attune.server.state;
 import dev.attune.consensus.StateMachine;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.kv.Operation;
+import dev.attune.store.Command;
+import dev.attune.store.CommandCodec;
 import dev.attune.store.CommandResult;
+import dev.attune.store.ResultCodec;
 import dev.attune.store.StateHash;
 import dev.attune.store.Store;
 import java.io.IOException;
@@ -51,6 +54,9 @@ public final class StateHost implements StateMachine, AutoCloseable {
         /** A batch was applied and is readable; {@code leases} tells whether leases were granted or ended. */
         void applied(long revision, boolean leases);
 
+        /** Reports a lease that a batch revoked, before {@link #applied}. */
+        void leaseRevoked(long id);
+
         /** The whole state was replaced. */
         void restored(long revision);
 
@@ -72,6 +78,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
     public List<byte[]> apply(List<Committed> batch) {
         List<byte[]> results = new ArrayList<>(batch.size());
         boolean leases = false;
+        List<Long> revoked = new ArrayList<>();
         // A leader admits no more than this at once, but a member that catches up gets larger batches.
         long resultBytesLeft = memory.writes().limit() + Store.RESULT_BYTES_MAX;
         lock.writeLock().lock();
@@ -81,7 +88,12 @@ public final class StateHost implements StateMachine, AutoCloseable {
                 byte[] result = store.apply(entry.index(), command, Math.min(Store.RESULT_BYTES_MAX, resultBytesLeft));
                 resultBytesLeft -= result.length;
                 results.add(result);
-                leases |= CommandKind.concernsLeases(command);
+                if (CommandKind.concernsLeases(command)) {
+                    leases = true;
+                    if (ResultCodec.decode(result).error() == null
+                            && CommandCodec.decode(command) instanceof Command.RevokeLease revoke)
+                        revoked.add(revoke.id());
+                }
                 trail.passed(entry.index(), store);
             }
             store.commit();
@@ -89,7 +101,10 @@ public final class StateHost implements StateMachine, AutoCloseable {
         } finally {
             lock.writeLock().unlock();
         }
-        for (Listener each : listeners) each.applied(revision, leases);
+        for (Listener each : listeners) {
+            revoked.forEach(each::leaseRevoked);
+            each.applied(revision, leases);
+        }
         return results;
     }
 

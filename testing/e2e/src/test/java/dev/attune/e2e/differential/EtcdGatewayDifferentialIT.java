@@ -232,4 +232,13 @@ final class EtcdGatewayDifferentialIT {
         assertThat(etcd.send(post(path, body)).statusCode()).isEqualTo(etcdStatus);
         assertThat(attune.send(post(path, body)).statusCode()).isEqualTo(attuneStatus);
     }
+
+    @Test
+    void leaseThatIsRevokedAndGrantedAgain_hasItsNewTtl() throws Exception {
+        for (int ttl = 3_600; ttl < 3_620; ttl++) {
+            compare("lease/grant", "{'ID':88,'TTL':" + ttl + "}");
+            compare("lease/keepalive", "{'ID':88}");
+            compare("lease/revoke", "{'ID':88}");
+        }
+    }
 }

@@ -34,7 +34,7 @@ public final class PlanExecutor {
     }
 
     /** @param retry whether to try a change again that was rejected or rolled back */
-    public ApplyResult execute(ApplyPlan plan, String message, boolean retry) throws InterruptedException {
+    public PlanResult execute(ApplyPlan plan, String message, boolean retry) throws InterruptedException {
         String from = plan.imported().from().isEmpty() ? null : plan.imported().from();
         List<SourceChange> changes = new ArrayList<>();
         Set<PlannedFile> waiting = new HashSet<>();
@@ -44,7 +44,7 @@ public final class PlanExecutor {
         try (Progress progress =
                 terminal.progress("releasing files", plan.files().size())) {
             for (ApplyPlan.Step step : plan.changes()) {
-                SourceChange change = ApplyResult.DEFERRED;
+                SourceChange change = PlanResult.DEFERRED;
                 if (!blocked && Collections.disjoint(waiting, step.needs())) {
                     boolean rollout =
                             rollouts.isRequested() || !step.rolloutPolicy().isEmpty();
@@ -55,10 +55,10 @@ public final class PlanExecutor {
                             retry,
                             step.files().stream().map(PlannedFile::desired).toList()));
                     if (change.releasable()) change = rollouts.start(change);
-                    blocked = rollout && !ApplyResult.isReleased(change);
+                    blocked = rollout && !PlanResult.isReleased(change);
                 }
                 changes.add(change);
-                if (ApplyResult.isReleased(change)) released += step.files().size();
+                if (PlanResult.isReleased(change)) released += step.files().size();
                 else waiting.addAll(step.files());
                 progress.at(released);
             }
@@ -69,7 +69,7 @@ public final class PlanExecutor {
                             + " files were released before this. Run the command again to continue.",
                     e);
         }
-        return new ApplyResult(changes, updateSource(plan, changes));
+        return new PlanResult(changes, updateSource(plan, changes));
     }
 
     private List<String> updateSource(ApplyPlan plan, List<SourceChange> changes) {
@@ -77,7 +77,7 @@ public final class PlanExecutor {
         List<String> forget = new ArrayList<>(before.forget());
         List<String> keep = new ArrayList<>(plan.releasing() > 0 ? before.keepChanges() : List.of());
         for (int i = 0; i < changes.size(); i++) {
-            if (!ApplyResult.isReleased(changes.get(i))) keep.add(changes.get(i).id());
+            if (!PlanResult.isReleased(changes.get(i))) keep.add(changes.get(i).id());
             else
                 plan.changes().get(i).files().stream()
                         .filter(PlannedFile::isDeletion)

@@ -64,10 +64,13 @@ final class SpringRepository implements SourceSystem.Reader {
         configured.add(SpringNames.SHARED);
         for (String path : source.files().keySet())
             if (PROPERTY_SOURCE.matcher(last(path)).matches()) configured.add(item(path).stem);
+        boolean onlyJson = source.files().keySet().stream()
+                .noneMatch(path -> reasonAgainst(path).isEmpty()
+                        && PROPERTY_SOURCE.matcher(last(path)).matches());
         for (String path : source.files().keySet()) {
             String reason = reasonAgainst(path);
             if (!reason.isEmpty()) builder.skip(path, reason);
-            else if (isPropertySource(path, configured, options)) items.add(item(path));
+            else if ((onlyJson && isJson(path)) || isPropertySource(path, configured, options)) items.add(item(path));
             else resources.add(path);
         }
         Set<String> chosen = options.profiles().isEmpty() ? Set.of(options.environment()) : options.profiles();
@@ -94,14 +97,24 @@ final class SpringRepository implements SourceSystem.Reader {
                     .add(each);
         }
         place(builder, source, found);
+        resources.stream()
+                .filter(SpringRepository::isJson)
+                .findFirst()
+                .ifPresent(
+                        path -> builder.note(
+                                "JSON files such as " + path
+                                        + " are imported as data. If one holds the keys of an application, name it with --application."));
         for (String path : resources) putResource(builder, path, own, source.text(path));
         return builder.build();
     }
 
-    /** A JSON file is data, unless it is named after an application. */
+    private static boolean isJson(String path) {
+        return path.toLowerCase(Locale.ROOT).endsWith(".json");
+    }
+
+    /** Next to YAML or properties files, a JSON file is data, unless it is named after an application. */
     private static boolean isPropertySource(String path, Set<String> applications, ImportOptions options) {
-        if (!path.toLowerCase(Locale.ROOT).endsWith(".json"))
-            return PROPERTY_SOURCE.matcher(last(path)).matches();
+        if (!isJson(path)) return PROPERTY_SOURCE.matcher(last(path)).matches();
         String stem = item(path).stem;
         return applications.contains(stem)
                 || Stream.concat(Stream.of(options.environment()), options.profiles().stream())

@@ -93,6 +93,14 @@ final class SpringRepositoryTest {
     }
 
     @Test
+    void repositoryOfOnlyJson_hasAnApplicationForEachFile() throws Exception {
+        Path source = Sources.folder(folder, Map.of("orders.json", "{}"));
+
+        assertThat(Sources.texts(SourceSystem.SPRING.read(ImportOptions.of("prod"), source)))
+                .containsOnlyKeys("orders/default/application.json");
+    }
+
+    @Test
     void foldersOfApplications_areTheirs_alsoBelowOneForAll() throws Exception {
         Path source = Sources.folder(
                 folder,

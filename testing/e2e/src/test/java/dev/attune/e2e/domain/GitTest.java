@@ -74,7 +74,7 @@ final class GitTest extends SharedNodeFixture {
         write("gated/orders.yml", "size: 1\n");
         commit("gated", "Begin");
 
-        exits(10, follow("gated") + " --from spring");
+        assertThat(ok(follow("gated") + " --from spring")).contains("waits for approval");
         ok("change reject gated " + changes("gated", "REVIEW").get(0) + " -m no");
 
         assertThat(exits(10, follow("gated") + " --from spring")).contains("is rejected");

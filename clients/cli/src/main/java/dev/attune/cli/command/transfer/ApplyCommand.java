@@ -4,8 +4,8 @@ import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
-import dev.attune.cli.apply.ApplyResult;
 import dev.attune.cli.apply.PlanExecutor;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.CommandContext;
@@ -108,9 +108,9 @@ public final class ApplyCommand implements Callable<Integer> {
                     .say(
                             "The environment settings in attune.json are not applied. Use attune settings env, or attune import-env.");
         if (!context.json()) context.terminal().print(PlanText.describe(plan, !noDiff));
-        ApplyResult result = release && plan.problems().isEmpty()
+        PlanResult result = release && plan.problems().isEmpty()
                 ? executor.execute(plan, message.isEmpty() ? "Apply " + source.name() : message, true)
-                : new ApplyResult(List.of(), List.of());
+                : new PlanResult(List.of(), List.of());
         if (context.json()) context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result))));
         else PlanText.describe(result, names[0]).forEach(context.terminal()::print);
         plan.requireValid(names[0], "nothing was applied");
@@ -136,7 +136,7 @@ public final class ApplyCommand implements Callable<Integer> {
         return SourceSystem.readApplication(chosen, SourceFiles.read(path), Names.require("application", names[1]));
     }
 
-    private Report report(SourceClient source, ApplyPlan plan, ApplyResult result) {
+    private Report report(SourceClient source, ApplyPlan plan, PlanResult result) {
         List<FileReport> files = plan.files().stream()
                 .map(each -> new FileReport(each.path(), each.action(), noDiff ? "" : PlanText.diff(each)))
                 .toList();
@@ -153,7 +153,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 plan.notes());
     }
 
-    private String outcome(ApplyPlan plan, ApplyResult result) {
+    private String outcome(ApplyPlan plan, PlanResult result) {
         if (!plan.problems().isEmpty()) return "invalid";
         if (!plan.hasDrift()) return "unchanged";
         if (dryRun || check) return "planned";

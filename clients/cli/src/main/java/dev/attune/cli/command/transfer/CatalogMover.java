@@ -9,7 +9,7 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
-import dev.attune.cli.apply.ApplyResult;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.CommandContext;
@@ -163,7 +163,7 @@ final class CatalogMover {
 
     private boolean execute(SourceClient source, ApplyPlan plan, String message)
             throws IOException, InterruptedException {
-        ApplyResult result =
+        PlanResult result =
                 new ApplyRollouts().createExecutor(context, source, plan).execute(plan, message, true);
         PlanText.describe(result, source.environment()).forEach(context.terminal()::say);
         return result.isComplete() && plan.releasing() == 0;

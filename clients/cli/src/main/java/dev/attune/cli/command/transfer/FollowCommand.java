@@ -3,6 +3,7 @@ package dev.attune.cli.command.transfer;
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
@@ -49,7 +50,7 @@ public final class FollowCommand implements Callable<Integer> {
             description = "Also poll whenever this address receives a request.")
     @Nullable String webhook;
 
-    @Option(names = "--once", description = "Apply the newest commit and exit; with code 0 only if it is released.")
+    @Option(names = "--once", description = "Apply the newest commit and exit.")
     boolean once;
 
     @Option(
@@ -108,10 +109,10 @@ public final class FollowCommand implements Callable<Integer> {
         }
         String subject = truncate(commit.message().lines().findFirst().orElse(""));
         if (plan.hasDrift()) loop.report(name + ": " + subject);
-        if (!loop.execute(plan, subject + "\n\n" + truncate(commit.author()) + ", commit " + commit.id()))
-            return ApplyCommand.DRIFT;
-        appliedCommit = commit.id();
-        return 0;
+        PlanResult result =
+                loop.execute(plan, subject + "\n\n" + truncate(commit.author()) + ", commit " + commit.id());
+        if (result.isComplete() && plan.releasing() == 0) appliedCommit = commit.id();
+        return result.hasFailed() ? ApplyCommand.DRIFT : 0;
     }
 
     private static String truncate(String text) {

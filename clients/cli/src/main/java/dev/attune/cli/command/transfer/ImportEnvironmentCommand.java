@@ -2,7 +2,7 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
-import dev.attune.cli.apply.ApplyResult;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.CommandContext;
@@ -66,7 +66,7 @@ public final class ImportEnvironmentCommand implements Callable<Integer> {
         plan.requireValid(environment, "nothing was imported");
         if (dryRun) return 0;
         ApplyRollouts rollouts = new ApplyRollouts();
-        ApplyResult result = rollouts.createExecutor(context, client, plan)
+        PlanResult result = rollouts.createExecutor(context, client, plan)
                 .execute(plan, message.isEmpty() ? "Import from " + source.getFileName() : message, true);
         if (result.isComplete()) rules.store(replaceSettings);
         ImportReport.print(

@@ -6,7 +6,7 @@ import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.changes.ChangeList;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.apply.ApplyPlan;
-import dev.attune.cli.apply.ApplyResult;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.support.CommandContext;
@@ -38,7 +38,7 @@ final class ImportReport {
             CommandContext context,
             SourceClient source,
             ApplyPlan plan,
-            @Nullable ApplyResult result,
+            @Nullable PlanResult result,
             Optional<String> remark) {
         List<String> notes = new ArrayList<>(plan.notes());
         if (plan.unchanged() > 0) notes.add(plan.unchanged() + " files are unchanged");
@@ -97,7 +97,7 @@ final class ImportReport {
         return new PlannedEdit(file.application(), file.cluster(), file.file(), planned.action());
     }
 
-    private static List<ChangeInfo> readChanges(SourceClient source, ApplyResult result) {
+    private static List<ChangeInfo> readChanges(SourceClient source, PlanResult result) {
         List<String> ids = result.changes().stream().map(SourceChange::id).toList();
         if (ids.isEmpty()) return List.of();
         return source

@@ -2,6 +2,7 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.apply.ApplyPlan;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.migration.ImportedEnvironment;
@@ -58,7 +59,7 @@ public final class MirrorCommand implements Callable<Integer> {
             description = "How often to poll, as in 10s or 1m (default: ${DEFAULT-VALUE}).")
     String every = "10s";
 
-    @Option(names = "--once", description = "Mirror once and exit; with code 0 only if every file is released.")
+    @Option(names = "--once", description = "Mirror once and exit.")
     boolean once;
 
     @Option(
@@ -102,12 +103,12 @@ public final class MirrorCommand implements Callable<Integer> {
                         : Optional.of("the other server still has " + file.origin()));
         imported.refused().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.reason()));
         plan.problems().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.problem()));
-        boolean released = loop.execute(plan, "From " + UrlCredentials.hideInAddress(address));
+        PlanResult result = loop.execute(plan, "From " + UrlCredentials.hideInAddress(address));
         int invalid = imported.refused().size() + plan.problems().size();
         if (once && invalid > 0)
             throw new IllegalArgumentException("files that were not mirrored: " + invalid
                     + ". Correct them on the other server, or use --rename or --exclude.");
-        return released ? 0 : ApplyCommand.DRIFT;
+        return result.hasFailed() ? ApplyCommand.DRIFT : 0;
     }
 
     private ImportedEnvironment read(SourceServer server) throws IOException, InterruptedException {

@@ -4,7 +4,7 @@ import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.FileDrift;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.cli.apply.ApplyPlan;
-import dev.attune.cli.apply.ApplyResult;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.UnifiedDiff;
@@ -76,11 +76,11 @@ final class PlanText {
     }
 
     /** Returns one line for each change that is not released, and a line for those that are. */
-    static List<String> describe(ApplyResult result, String environment) {
+    static List<String> describe(PlanResult result, String environment) {
         Set<String> lines = new LinkedHashSet<>();
         result.withdrawn().forEach(id -> lines.add("Withdrew change " + id + ", which is obsolete."));
         List<String> released = result.changes().stream()
-                .filter(ApplyResult::isReleased)
+                .filter(PlanResult::isReleased)
                 .map(SourceChange::id)
                 .filter(id -> !id.isEmpty())
                 .toList();

@@ -2,7 +2,7 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
-import dev.attune.cli.apply.ApplyResult;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.CommandContext;
@@ -72,14 +72,14 @@ final class SyncLoop {
         return plan;
     }
 
-    /** Releases the valid files of a plan, and returns whether all of them are released. */
-    boolean execute(ApplyPlan plan, String message) throws IOException, InterruptedException {
-        ApplyResult result =
+    /** Releases the valid files of a plan. */
+    PlanResult execute(ApplyPlan plan, String message) throws IOException, InterruptedException {
+        PlanResult result =
                 new ApplyRollouts().createExecutor(context, source, plan).execute(plan, message, false);
         List<String> lines = PlanText.describe(result, source.environment());
         if (!context.json()) {
             for (int i = 0; i < plan.changes().size(); i++)
-                if (ApplyResult.isReleased(result.changes().get(i)))
+                if (PlanResult.isReleased(result.changes().get(i)))
                     plan.changes().get(i).files().forEach(each -> context.terminal()
                             .print(PlanText.describe(each)));
         } else if (first || !previous.containsAll(lines)) {
@@ -88,6 +88,6 @@ final class SyncLoop {
         lines.forEach(this::report);
         if (plan.releasing() > 0) report(plan.releasing() + " files are in a rollout.");
         if (result.isComplete()) new ImportedRules(source, plan.imported()).store(false);
-        return result.isComplete() && plan.releasing() == 0;
+        return result;
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param changes one entry for each change of the plan
  * @param withdrawn the IDs of earlier changes of the source that are no longer wanted
  */
-public record ApplyResult(List<SourceChange> changes, List<String> withdrawn) {
+public record PlanResult(List<SourceChange> changes, List<String> withdrawn) {
     /** A change that was not submitted, because it depends on a change that is not released. */
     static final SourceChange DEFERRED = new SourceChange("", "DEFERRED", "", false);
 
@@ -18,7 +18,15 @@ public record ApplyResult(List<SourceChange> changes, List<String> withdrawn) {
         return change.state().equals(ChangeState.RELEASED.name());
     }
 
+    /** Returns whether a change was rejected, or its release failed. A change that only waits has not failed. */
+    public boolean hasFailed() {
+        return changes.stream()
+                .anyMatch(each -> each.state().equals(ChangeState.REJECTED.name())
+                        || (each.state().equals(ChangeState.APPROVED.name())
+                                && !each.note().isEmpty()));
+    }
+
     public boolean isComplete() {
-        return changes.stream().allMatch(ApplyResult::isReleased);
+        return changes.stream().allMatch(PlanResult::isReleased);
     }
 }

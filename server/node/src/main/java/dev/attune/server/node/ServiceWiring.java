@@ -49,7 +49,6 @@ import dev.attune.http.RouteTable;
 import dev.attune.server.api.AuditRoutes;
 import dev.attune.server.api.ClusterRoutes;
 import dev.attune.server.membership.LeaderTasks;
-import dev.attune.server.session.SessionBalancer;
 import dev.attune.server.session.SessionRoutes;
 import dev.attune.server.session.SessionServices;
 import java.time.Clock;

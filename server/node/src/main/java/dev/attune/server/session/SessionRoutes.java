@@ -60,7 +60,7 @@ public final class SessionRoutes implements Routes {
     }
 
     /** Closes the oldest sessions that serve instances, until this many instances are disconnected. Returns their number. */
-    long closeOldest(long instances) {
+    public long closeOldest(long instances) {
         long closed = 0;
         for (ServerSession each : List.copyOf(open)) if (closed < instances) closed += each.closeToRebalance();
         return closed;

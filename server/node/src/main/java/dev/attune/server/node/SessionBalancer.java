@@ -1,4 +1,4 @@
-package dev.attune.server.session;
+package dev.attune.server.node;
 
 import dev.attune.centre.cluster.ClusterOperations;
 import dev.attune.centre.cluster.MemberHealth;
@@ -8,6 +8,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.server.session.SessionRoutes;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Closes a few sessions per round while this node serves more instances than the average, after an administrator requested it. The SDK
  * reconnects to another of its endpoints. Thread-safe.
  */
-public final class SessionBalancer {
+final class SessionBalancer {
     private static final int ROUNDS_MAX = 120;
     private static final int STEP_DIVISOR = 20;
     private static final double TOLERANCE = 1.05;
@@ -32,14 +33,14 @@ public final class SessionBalancer {
     private int roundsLeft;
     private long closed;
 
-    public SessionBalancer(KeyspaceClient keys, ClusterOperations cluster, SessionRoutes sessions) {
+    SessionBalancer(KeyspaceClient keys, ClusterOperations cluster, SessionRoutes sessions) {
         this.keys = keys;
         this.cluster = cluster;
         this.sessions = sessions;
     }
 
     /** Runs one round, unless the last one is still running. Called once a second. */
-    public void runRound() {
+    void runRound() {
         if (!running.compareAndSet(false, true)) return;
         keys.one(RebalanceService.REQUEST, ReadLevel.STALE)
                 .thenCompose(request -> {

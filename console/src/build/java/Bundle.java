@@ -34,15 +34,24 @@ final class Bundle {
         Files.createDirectories(result);
         WebDepsInstaller.install(libraries, libraries());
         esbuild(
-                sources.resolve("app.tsx").toString(),
                 sources.resolve("icon.svg").toString(),
+                "--loader:.svg=copy",
+                "--entry-names=[name]-[hash]",
+                "--log-level=warning",
+                "--outdir=" + assets);
+        // Resolves imports to the libraries from Maven, even if npm has installed its own copies.
+        Path config = Files.writeString(libraries.resolveSibling("tsconfig.json"), """
+            {"extends": "../tsconfig.json", "compilerOptions": {"paths": {"*": ["./node_modules/*"]}}}""");
+        esbuild(
+                sources.resolve("app.tsx").toString(),
+                "--tsconfig=" + config,
                 "--bundle",
                 "--splitting",
                 "--format=esm",
                 "--target=es2022",
                 "--minify",
                 "--charset=utf8",
-                "--loader:.svg=copy",
+                "--loader:.svg=text",
                 "--legal-comments=linked",
                 "--entry-names=[name]-[hash]",
                 "--chunk-names=[name]-[hash]",

@@ -1,29 +1,23 @@
-import { render } from "preact";
-import { EstateProvider, useEstateReading } from "./api/estate";
-import { followChanges } from "./api/events";
 import "./app.css";
-import { Band } from "./head/band";
-import { Head } from "./head/head";
-import { enterByLink, enterByLogin } from "./head/session";
-import { pageAt } from "./pages/pages";
-import { followLinks, useHere } from "./parts/here";
+import { render } from "preact";
+import { followChanges } from "./api/events";
+import { Frame } from "./frame/frame";
+import { Session, logInFromAddress } from "./frame/session";
+import { followLinks } from "./parts/here";
 import { onPreference } from "./parts/preferences";
-
-function App() {
-  const here = useHere();
-  return (
-    <EstateProvider value={useEstateReading()}>
-      <Head />
-      <Band env={here.path[0] === "envs" ? here.path[1] : undefined} />
-      {pageAt(here)}
-    </EstateProvider>
-  );
-}
+import { watchDrafts } from "./release/drafts";
 
 followLinks();
-const draw = () => render(<App />, document.body);
-onPreference(draw);
-await enterByLink();
-await enterByLogin();
+watchDrafts();
+const draw = () =>
+  render(
+    <Session>
+      <Frame />
+    </Session>,
+    document.body,
+  );
+// An effect may change a preference during a render, and renders must not nest.
+onPreference(() => queueMicrotask(draw));
+await logInFromAddress();
 draw();
 followChanges();

@@ -1,5 +1,10 @@
 declare module "*.css";
 
+declare module "*.svg" {
+  const markup: string;
+  export default markup;
+}
+
 declare module "@codemirror/legacy-modes/mode/properties" {
   export const properties: import("@codemirror/language").StreamParser<unknown>;
 }

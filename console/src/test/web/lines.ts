@@ -1,10 +1,10 @@
 import { deepEqual, equal } from "node:assert/strict";
 import { test } from "node:test";
-import { compare, differenceOf, merge } from "../../main/web/text/lines";
+import { compare, differenceOf } from "../../main/web/text/lines";
+import { seeded } from "./random";
 
 test("the differences lead from one text to the other", () => {
-  let seed = 7;
-  const random = (below: number) => (seed = (seed * 1_103_515_245 + 12_345) & 0x7fffffff) % below;
+  const random = seeded(7);
   const text = () => Array.from({ length: random(12) }, () => "abcd"[random(4)]!);
   for (let i = 0; i < 5_000; i++) {
     const before = text();
@@ -34,9 +34,4 @@ test("the end of the last line counts only where it is the difference", () => {
     differenceOf("a", "a\n").lines.map((each) => each.kind),
     ["same", "added"],
   );
-});
-
-test("changes of other lines are taken in, those of the same lines are not", () => {
-  equal(merge("a\nb\nc\nd\ne", "a\nB\nc\nd\ne", "a\nb\nc\nd\nE"), "a\nB\nc\nd\nE");
-  equal(merge("a\nb\nc", "a\nB\nc", "a\nX\nc"), undefined);
 });

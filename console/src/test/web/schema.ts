@@ -1,6 +1,6 @@
 import { deepEqual } from "node:assert/strict";
 import { test } from "node:test";
-import { placeOf } from "../../main/web/text/keys";
+
 import { keysOf, parentsAt } from "../../main/web/text/schema";
 
 test("the keys of a schema have their place, their range and their values", () => {
@@ -23,11 +23,4 @@ test("the indents above a line say what it lies in", () => {
   deepEqual(parentsAt(text, text.length), ["pool"]);
   deepEqual(parentsAt(text, text.indexOf("timeout") + 3), ["http"]);
   deepEqual(parentsAt(text, 2), []);
-});
-
-test("a problem is placed on its line, or at the key that a schema is about", () => {
-  const text = "a: 1\npool:\n  size: 900\n";
-  deepEqual(placeOf(text, { detail: "line 3, column 3: odd", line: 3, column: 3 }), { from: 13, to: 22 });
-  deepEqual(placeOf(text, { detail: "does not match its schema: /pool/size: must be <= 64" }), { from: 19, to: 22 });
-  deepEqual(placeOf(text, { detail: "too large" }), undefined);
 });

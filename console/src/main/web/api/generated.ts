@@ -120,6 +120,27 @@ export interface components {
             /** Format: int64 */
             compactedRevision?: number;
         };
+        CatalogInfo: {
+            name: string;
+            description: string;
+            owner: string;
+            strict: boolean;
+            /**
+             * Format: int32
+             * @description The number of current files that the caller may see.
+             */
+            files: number;
+        };
+        CatalogRequest: {
+            description?: string;
+            owner?: string;
+            /** @description Environments only: whether an application must be created before its first release. */
+            strict?: boolean;
+        };
+        CatalogSettings: {
+            /** @description Whether an environment must be created before its first release. */
+            strict: boolean;
+        };
         ChangeInfo: {
             id: string;
             state: string;
@@ -261,6 +282,39 @@ export interface components {
         CompactResponse: {
             /** Format: int64 */
             compactedBefore: number;
+        };
+        CompareResponse: {
+            from: string;
+            to: string;
+            /** Format: int32 */
+            equalFiles: number;
+            files: components["schemas"]["CompareResponseFile"][];
+        };
+        CompareResponseFile: {
+            application: string;
+            cluster: string;
+            file: string;
+            format: string;
+            /** @description different, source-only, target-only, or not-compared for secrets that the caller may not read. */
+            status: string;
+            /** Format: int64 */
+            sourceRelease: number;
+            /** Format: int64 */
+            targetRelease: number;
+            environmentSpecific: boolean;
+            keys: components["schemas"]["ComparedKey"][];
+            /** @description For a text file, the lines that only the target (-) or the source (+) has. */
+            lines: string[];
+        };
+        ComparedKey: {
+            key: string;
+            profile: string;
+            /** @description different, source-only, target-only, or not-compared for secrets that the caller may not read. */
+            status: string;
+            source?: string;
+            target?: string;
+            secret: boolean;
+            environmentSpecific: boolean;
         };
         ConfigEvent: {
             /** Format: int64 */
@@ -442,6 +496,22 @@ export interface components {
             at: string;
             since?: string;
         };
+        DesiredFile: {
+            path: string;
+            origin?: string;
+            base64?: string;
+            /** Format: int64 */
+            base?: number;
+            settings?: components["schemas"]["DesiredSettings"];
+        };
+        DesiredSettings: {
+            public?: boolean;
+            owner?: string;
+            tags?: string[];
+            schema?: string;
+            format?: string;
+            environmentKeys?: string[];
+        };
         Destinations: {
             destinations?: string[];
         };
@@ -475,6 +545,61 @@ export interface components {
             step: number;
             /** @description With PREPARE, the change to check. */
             update?: null | components["schemas"]["ConfigEvent"];
+        };
+        DraftRequest: {
+            text?: string;
+            base64?: string;
+            /** @description Overrides the format of the file. */
+            format?: string;
+            edits?: components["schemas"]["DraftRequestEdit"][];
+        };
+        DraftRequestEdit: {
+            key?: string;
+            value?: string;
+            remove?: boolean;
+            /** @description string, number, boolean, null, date or list. Defaults to the type of the old value. */
+            type?: string;
+            profile?: string;
+        };
+        DraftResponse: {
+            format: string;
+            text?: string;
+            /** @description Present if the content is not UTF-8. */
+            base64?: string;
+            keys: components["schemas"]["DraftResponseKey"][];
+        };
+        DraftResponseKey: {
+            key: string;
+            /** @description The mask for a secret. */
+            value: string;
+            type: string;
+            secret: boolean;
+            comment: string;
+            profile: string;
+            /** Format: int32 */
+            line: number;
+            /** Format: int32 */
+            column: number;
+            /** Format: int32 */
+            endLine: number;
+            /** Format: int32 */
+            endColumn: number;
+        };
+        DriftRequest: {
+            from?: string | null;
+            files: components["schemas"]["DesiredFile"][];
+        };
+        DriftResponse: {
+            files: components["schemas"]["FileDrift"][];
+        };
+        DryRunRequest: {
+            from?: string | null;
+            release: boolean;
+            changes: components["schemas"]["DesiredFile"][][];
+        };
+        DryRunResponse: {
+            changes: components["schemas"]["ValidChange"][];
+            problems: components["schemas"]["FileProblem"][];
         };
         EffectiveResponse: {
             /** Format: int64 */
@@ -555,6 +680,18 @@ export interface components {
             /** Format: int32 */
             changesInProgress: number;
         };
+        FileDrift: {
+            path: string;
+            /** @description SAME, NEW, CHANGED, DELETED, RELEASING or REFUSED. */
+            state: string;
+            /** Format: int64 */
+            base: number;
+            settingsChanged: boolean;
+            source: string;
+            before?: string;
+            after?: string;
+            problem?: string;
+        };
         FileList: {
             /** Format: int64 */
             revision: number;
@@ -587,6 +724,10 @@ export interface components {
             /** Format: int64 */
             release: number;
             time: string;
+        };
+        FileProblem: {
+            path: string;
+            problem: string;
         };
         FileResponse: {
             current: boolean;
@@ -993,6 +1134,10 @@ export interface components {
             state: string;
             verifier: string;
         };
+        ManagedPath: {
+            path: string;
+            origin: string;
+        };
         MemberInfo: {
             id: string;
             /** @description voter, learner or witness */
@@ -1042,6 +1187,13 @@ export interface components {
              * @description The hosts whose clients refuse this restored cluster.
              */
             refusingHosts?: number;
+            /**
+             * Format: int32
+             * @description The size of the key index, as a percentage of its limit.
+             */
+            indexPercent?: number;
+            /** @description The shares of the memory budget that were full in the last 5 minutes. */
+            fullMemoryShares?: string[];
             backups?: components["schemas"]["MemberReportBackups"];
         };
         MemberReportBackups: {
@@ -1385,6 +1537,49 @@ export interface components {
             /** Format: int64 */
             revision: number;
         };
+        PromoteRequest: {
+            from?: string;
+            application?: string;
+            cluster?: string;
+            file?: string;
+            /** @description Keys, parents of keys, or patterns with *. Needs a file. */
+            keys?: string[];
+            /** @description Also removes the keys that only the target has. */
+            prune?: boolean;
+            message?: string;
+            /** @description dry-run, draft or release (the default). */
+            mode?: string;
+            /** @description The digest of a dry run. The request fails if the plan has changed. */
+            digest?: string;
+            /** @description Releases by a rollout with this strategy. It names no files. */
+            rollout?: components["schemas"]["StartRolloutRequest"];
+        };
+        PromoteResponse: {
+            /** @description unchanged, planned, draft, pending-approval, rollout-started or released. */
+            outcome: string;
+            digest: string;
+            change?: string;
+            /** Format: int64 */
+            rollout?: number;
+            files: components["schemas"]["PromoteResponseFile"][];
+        };
+        PromoteResponseFile: {
+            application: string;
+            cluster: string;
+            file: string;
+            /** Format: int64 */
+            targetRelease: number;
+            changed: boolean;
+            /** @description The keys that are copied or removed. */
+            keys: components["schemas"]["ComparedKey"][];
+            /** @description The keys that differ and are left alone. The key * stands for a whole file. */
+            skipped: components["schemas"]["ComparedKey"][];
+            /** @description For a text file, the lines that only the target (-) or the source (+) has. */
+            lines: string[];
+            text?: string;
+            /** @description Present if the content is not UTF-8. */
+            base64?: string;
+        };
         PublishResponse: {
             /** @description False if the content was already current. */
             created: boolean;
@@ -1623,6 +1818,8 @@ export interface components {
             owner: string;
             key?: string;
             value?: string;
+            /** Format: int32 */
+            line?: number;
             environment: string;
             application: string;
             cluster: string;
@@ -1672,6 +1869,28 @@ export interface components {
                 [key: string]: string;
             };
             label: string;
+        };
+        SourceChange: {
+            id: string;
+            state: string;
+            note: string;
+            releasable: boolean;
+        };
+        SourceChangeRequest: {
+            from?: string | null;
+            message: string;
+            release: boolean;
+            retry: boolean;
+            files: components["schemas"]["DesiredFile"][];
+        };
+        SourceState: {
+            files: components["schemas"]["ManagedPath"][];
+            changes: string[];
+        };
+        SourceUpdate: {
+            adopt: components["schemas"]["ManagedPath"][];
+            forget: string[];
+            keepChanges: string[];
         };
         StageAssessment: {
             /** Format: int64 */
@@ -1935,6 +2154,13 @@ export interface components {
             cluster: string;
             key: string;
         };
+        ValidChange: {
+            paths: string[];
+            rolloutPolicy: string;
+        };
+        WithdrawnChanges: {
+            withdrawn: string[];
+        };
     };
     responses: never;
     parameters: never;
@@ -1959,6 +2185,9 @@ export type BrowserSessionInfo = components['schemas']['BrowserSessionInfo'];
 export type BrowserSessionRequest = components['schemas']['BrowserSessionRequest'];
 export type CallerInfo = components['schemas']['CallerInfo'];
 export type CancelledEvent = components['schemas']['CancelledEvent'];
+export type CatalogInfo = components['schemas']['CatalogInfo'];
+export type CatalogRequest = components['schemas']['CatalogRequest'];
+export type CatalogSettings = components['schemas']['CatalogSettings'];
 export type ChangeInfo = components['schemas']['ChangeInfo'];
 export type ChangeInfoEdit = components['schemas']['ChangeInfoEdit'];
 export type ChangeList = components['schemas']['ChangeList'];
@@ -1975,6 +2204,9 @@ export type CheckResponseViolation = components['schemas']['CheckResponseViolati
 export type ClusterInfo = components['schemas']['ClusterInfo'];
 export type CompactRequest = components['schemas']['CompactRequest'];
 export type CompactResponse = components['schemas']['CompactResponse'];
+export type CompareResponse = components['schemas']['CompareResponse'];
+export type CompareResponseFile = components['schemas']['CompareResponseFile'];
+export type ComparedKey = components['schemas']['ComparedKey'];
 export type ConfigEvent = components['schemas']['ConfigEvent'];
 export type ConfigEventEntry = components['schemas']['ConfigEventEntry'];
 export type CreatedToken = components['schemas']['CreatedToken'];
@@ -1991,11 +2223,21 @@ export type DeploymentList = components['schemas']['DeploymentList'];
 export type DeploymentListEntry = components['schemas']['DeploymentListEntry'];
 export type DeploymentRequest = components['schemas']['DeploymentRequest'];
 export type DeploymentResponse = components['schemas']['DeploymentResponse'];
+export type DesiredFile = components['schemas']['DesiredFile'];
+export type DesiredSettings = components['schemas']['DesiredSettings'];
 export type Destinations = components['schemas']['Destinations'];
 export type DiffResponse = components['schemas']['DiffResponse'];
 export type DiffResponseKey = components['schemas']['DiffResponseKey'];
 export type DiffResponseLine = components['schemas']['DiffResponseLine'];
 export type DirectiveEvent = components['schemas']['DirectiveEvent'];
+export type DraftRequest = components['schemas']['DraftRequest'];
+export type DraftRequestEdit = components['schemas']['DraftRequestEdit'];
+export type DraftResponse = components['schemas']['DraftResponse'];
+export type DraftResponseKey = components['schemas']['DraftResponseKey'];
+export type DriftRequest = components['schemas']['DriftRequest'];
+export type DriftResponse = components['schemas']['DriftResponse'];
+export type DryRunRequest = components['schemas']['DryRunRequest'];
+export type DryRunResponse = components['schemas']['DryRunResponse'];
 export type EffectiveResponse = components['schemas']['EffectiveResponse'];
 export type EffectiveResponseEntry = components['schemas']['EffectiveResponseEntry'];
 export type EffectiveResponseKey = components['schemas']['EffectiveResponseKey'];
@@ -2007,10 +2249,12 @@ export type EnvironmentSettingsRequestTuning = components['schemas']['Environmen
 export type EnvironmentSettingsResponse = components['schemas']['EnvironmentSettingsResponse'];
 export type EnvironmentSettingsResponseFreeze = components['schemas']['EnvironmentSettingsResponseFreeze'];
 export type EnvironmentSettingsResponseTuning = components['schemas']['EnvironmentSettingsResponseTuning'];
+export type FileDrift = components['schemas']['FileDrift'];
 export type FileList = components['schemas']['FileList'];
 export type FileListEntry = components['schemas']['FileListEntry'];
 export type FileNamePage = components['schemas']['FileNamePage'];
 export type FileNamePageEntry = components['schemas']['FileNamePageEntry'];
+export type FileProblem = components['schemas']['FileProblem'];
 export type FileResponse = components['schemas']['FileResponse'];
 export type FileSettingsRequest = components['schemas']['FileSettingsRequest'];
 export type FileSettingsResponse = components['schemas']['FileSettingsResponse'];
@@ -2063,6 +2307,7 @@ export type LoginProvider = components['schemas']['LoginProvider'];
 export type LoginRequest = components['schemas']['LoginRequest'];
 export type LoginResponse = components['schemas']['LoginResponse'];
 export type LoginStart = components['schemas']['LoginStart'];
+export type ManagedPath = components['schemas']['ManagedPath'];
 export type MemberInfo = components['schemas']['MemberInfo'];
 export type MemberList = components['schemas']['MemberList'];
 export type MemberReport = components['schemas']['MemberReport'];
@@ -2103,6 +2348,9 @@ export type ProfileRequestTrial = components['schemas']['ProfileRequestTrial'];
 export type ProfileResponse = components['schemas']['ProfileResponse'];
 export type ProfileResponseKnee = components['schemas']['ProfileResponseKnee'];
 export type ProgressEvent = components['schemas']['ProgressEvent'];
+export type PromoteRequest = components['schemas']['PromoteRequest'];
+export type PromoteResponse = components['schemas']['PromoteResponse'];
+export type PromoteResponseFile = components['schemas']['PromoteResponseFile'];
 export type PublishResponse = components['schemas']['PublishResponse'];
 export type PurgeResponse = components['schemas']['PurgeResponse'];
 export type QueryResponse = components['schemas']['QueryResponse'];
@@ -2132,6 +2380,10 @@ export type SessionEvent = components['schemas']['SessionEvent'];
 export type SessionLink = components['schemas']['SessionLink'];
 export type SignalSettingsRequest = components['schemas']['SignalSettingsRequest'];
 export type SignalSettingsResponse = components['schemas']['SignalSettingsResponse'];
+export type SourceChange = components['schemas']['SourceChange'];
+export type SourceChangeRequest = components['schemas']['SourceChangeRequest'];
+export type SourceState = components['schemas']['SourceState'];
+export type SourceUpdate = components['schemas']['SourceUpdate'];
 export type StageAssessment = components['schemas']['StageAssessment'];
 export type StageAssessmentApplication = components['schemas']['StageAssessmentApplication'];
 export type StageAssessmentCheck = components['schemas']['StageAssessmentCheck'];
@@ -2161,5 +2413,7 @@ export type TxnResponsePut = components['schemas']['TxnResponsePut'];
 export type TxnResponseResult = components['schemas']['TxnResponseResult'];
 export type UnusedKeyList = components['schemas']['UnusedKeyList'];
 export type UnusedKeyListEntry = components['schemas']['UnusedKeyListEntry'];
+export type ValidChange = components['schemas']['ValidChange'];
+export type WithdrawnChanges = components['schemas']['WithdrawnChanges'];
 export type $defs = Record<string, never>;
 export type operations = Record<string, never>;

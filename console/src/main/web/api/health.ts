@@ -35,5 +35,5 @@ function healthOf(cluster: Cluster, members: Member[]): Health {
     (!cluster.leader && t.noLeader) ||
     (cluster.alarms.length > 0 && t.alarms(cluster.alarms.length)) ||
     (silent.length > 0 && t.silentNodes(silent.map((each) => each.id).join(", ")));
-  return { cluster, members, fine: !wrong, words: wrong || t.clusterHealthy, spare };
+  return { cluster, members, fine: !wrong, words: wrong || t.serversHealthy(members.length), spare };
 }

@@ -12,23 +12,31 @@ export class Problem extends Error {
   }
 }
 
+export function toProblem(failure: unknown): Problem {
+  return failure instanceof Problem
+    ? failure
+    : invalidInput(failure instanceof Error ? failure.message : String(failure));
+}
+
+/** Returns a problem that the console found without asking the server. */
+export function invalidInput(message: string): Problem {
+  return new Problem(0, "", message);
+}
+
 export type Query = Record<string, string | number | boolean | undefined>;
 
-interface Options {
+export interface RequestOptions {
   query?: Query;
-  /** Sent as it is when it is text, else as JSON. */
+  /** Text and bytes are sent as they are, everything else as JSON. */
   body?: unknown;
   /** The release that is edited: a newer one is a conflict. */
   ifMatch?: number;
   signal?: AbortSignal;
   /** Who asks, where the session does not say it. */
   token?: string;
-  /** The response is text, not JSON. */
-  plain?: boolean;
+  /** Returns the response as a `Uint8Array` instead of parsing it. */
+  raw?: boolean;
 }
-
-/** Told when the API does not know the caller, or no longer does. */
-export const strangers = new Set<() => void>();
 
 /** A path of the API, each value in it encoded. */
 export function api(parts: TemplateStringsArray, ...values: (string | number)[]): string {
@@ -46,43 +54,47 @@ export function withQuery(path: string, query: Query = {}): string {
 /** What may be read from a node that has no leader; it may be a little old. */
 const STALE = /^\/api\/v1\/envs(\/[^/]+\/apps(\/[^/]+\/files(\/[^/]+(\/(releases|diff|gray))?)?)?)?$/;
 
+/** The POST routes that store nothing. */
+const WITHOUT_EFFECT = /\/(check|draft\/\w+|flags\/evaluate|tune\/backtest)$/;
+
 /** Reads what is newest; while the cluster has no leader, what this node has. */
-export async function read<T>(path: string, options: Options = {}): Promise<T> {
+export async function read<T>(path: string, options: RequestOptions = {}): Promise<T> {
   try {
     return await call<T>("GET", path, options);
   } catch (failure) {
-    if ((failure as Problem).status !== 503 || !STALE.test(path)) throw failure;
+    if ((failure as Problem).status !== 503 || !STALE.test(path.slice(BASE.length))) throw failure;
     return call<T>("GET", path, { ...options, query: { ...options.query, consistency: "stale" } });
   }
 }
 
 /** Calls the API once. A write is never repeated here: whoever asked decides that after having looked. */
-export async function call<T>(method: string, path: string, options: Options = {}): Promise<T> {
-  const headers: Record<string, string> = { Accept: "application/json" };
+export async function call<T>(method: string, path: string, options: RequestOptions = {}): Promise<T> {
+  const headers: Record<string, string> = { Accept: options.raw ? "*/*" : "application/json" };
   if (options.ifMatch) headers["If-Match"] = `"${options.ifMatch}"`;
   if (options.token) headers["Authorization"] = `Bearer ${options.token}`;
-  const text = typeof options.body === "string";
+  const text = typeof options.body === "string" || options.body instanceof Uint8Array;
   if (options.body !== undefined) headers["Content-Type"] = text ? "text/plain; charset=utf-8" : "application/json";
   let answer: Response;
   try {
     answer = await fetch(withQuery(path, options.query), {
       method,
       headers,
-      body: options.body === undefined ? null : text ? (options.body as string) : JSON.stringify(options.body),
+      body: options.body === undefined ? null : text ? (options.body as BodyInit) : JSON.stringify(options.body),
       signal: options.signal ?? null,
     });
   } catch (failure) {
     if (options.signal?.aborted) throw failure;
-    throw new Problem(0, method === "GET" ? "UNREACHABLE" : "OUTCOME_UNKNOWN", "");
+    throw new Problem(0, method === "GET" || WITHOUT_EFFECT.test(path) ? "UNREACHABLE" : "OUTCOME_UNKNOWN", "");
   }
-  if (answer.status === 401 && !options.token) strangers.forEach((tell) => tell());
+
   if (!answer.ok) throw await problem(answer);
-  return (answer.status === 204 ? undefined : await (options.plain ? answer.text() : answer.json())) as T;
+  if (options.raw) return new Uint8Array(await answer.arrayBuffer()) as T;
+  return (answer.status === 204 ? undefined : await answer.json()) as T;
 }
 
 async function problem(answer: Response): Promise<Problem> {
   try {
-    const said = await answer.json();
+    const said = (await answer.json()) as { code: string; detail: string; next?: string };
     return new Problem(answer.status, said.code, said.detail, said.next);
   } catch {
     // Something between us and the node answered.

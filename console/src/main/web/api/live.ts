@@ -1,79 +1,86 @@
-import { useCallback, useEffect, useRef, useState } from "preact/hooks";
-import { read, withQuery, type Problem, type Query } from "./http";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { Problem, call, read, toProblem, withQuery, type Query, type RequestOptions } from "./http";
 
-/** What was last read, when, and what has gone wrong since. */
+/** The last value that was read, and the failure since then, if any. */
 export interface Live<T> {
   value: T | undefined;
   problem: Problem | undefined;
   /** When the value was read. */
   at: Date | undefined;
-  /** Reads again at once. */
-  refresh: () => void;
 }
+
+/** The interval for something immutable, such as a release. It is read again only after a failure. */
+export const ONCE = Infinity;
 
 const SECONDS = 5;
 const readers = new Set<() => void>();
 
-/** Has everything on the page read again at once. */
+/** Reads everything on the page again. */
 export function readAgain(): void {
-  readers.forEach((read) => read());
+  readers.forEach((reader) => reader());
 }
 
-/** Reads a path again and again while the page is seen; nothing without one. */
+/** Sends a write, then refreshes the page's data whether or not it succeeded. */
+export function mutate<T>(method: string, path: string, options?: RequestOptions): Promise<T> {
+  return call<T>(method, path, options).finally(readAgain);
+}
+
+/** Polls a path while the tab is visible. Reads nothing without a path. */
 export function useLive<T>(path: string | undefined, query: Query = {}, seconds = SECONDS): Live<T> {
-  const address = path && withQuery(path, query);
-  return useReading(address, (signal) => read<T>(path!, { query, signal }), seconds);
+  return useReading(path && withQuery(path, query), (signal) => read<T>(path!, { query, signal }), seconds);
 }
 
-interface State<T> {
-  of?: string | undefined;
-  value?: T;
-  problem?: Problem;
-  at?: Date;
-}
-
-/** Reads what a name stands for again and again while the page is seen; nothing without a name. */
+/** Polls with a function, one call at a time. A new identity drops the old value; `undefined` reads nothing. */
 export function useReading<T>(
-  name: string | undefined,
-  look: (signal: AbortSignal) => Promise<T>,
+  identity: unknown,
+  load: (signal: AbortSignal) => Promise<T>,
   seconds = SECONDS,
 ): Live<T> {
-  const [state, setState] = useState<State<T>>({});
-  const [turn, setTurn] = useState(0);
-  const latest = useRef(look);
-  latest.current = look;
+  const [state, setState] = useState<Partial<Live<T>> & { identity?: unknown }>({});
+  const latest = useRef(load);
+  latest.current = load;
 
   useEffect(() => {
-    if (name === undefined) return;
+    if (identity === undefined) return;
     const stop = new AbortController();
     let timer = 0;
-    const turnOver = async () => {
+    let running = false;
+    let requested = false;
+    const poll = async () => {
+      requested = running;
+      if (running || document.hidden || stop.signal.aborted) return;
       clearTimeout(timer);
-      if (!document.hidden)
-        try {
-          const value = await latest.current(stop.signal);
-          if (!stop.signal.aborted) setState({ of: name, value, at: new Date() });
-        } catch (failure) {
-          if (stop.signal.aborted) return;
-          const problem = failure as Problem;
-          // What was read before stays, and says how old it is.
-          setState((before) => (before.of === name ? { ...before, problem } : { of: name, problem }));
-        }
-      if (!stop.signal.aborted) timer = window.setTimeout(turnOver, seconds * 1000);
+      running = true;
+      try {
+        const value = await latest.current(stop.signal);
+        if (stop.signal.aborted) return;
+        setState({ identity, value, at: new Date() });
+        if (seconds === ONCE) return;
+      } catch (failure) {
+        if (stop.signal.aborted) return;
+        setState((before) => ({ ...(before.identity === identity && before), identity, problem: toProblem(failure) }));
+      }
+      running = false;
+      timer = window.setTimeout(request, requested ? 0 : (seconds === ONCE ? SECONDS : seconds) * 1000);
     };
-    void turnOver();
-    const seen = () => void (document.hidden || turnOver());
-    document.addEventListener("visibilitychange", seen);
-    readers.add(seen);
+    const request = () => void poll();
+    request();
+    document.addEventListener("visibilitychange", request, { signal: stop.signal });
+    readers.add(request);
     return () => {
       stop.abort();
       clearTimeout(timer);
-      document.removeEventListener("visibilitychange", seen);
-      readers.delete(seen);
+      readers.delete(request);
     };
-  }, [name, seconds, turn]);
+  }, [identity, seconds]);
 
-  const refresh = useCallback(() => setTurn((now) => now + 1), []);
-  const mine = state.of === name ? state : {};
-  return { value: mine.value, problem: mine.problem, at: mine.at, refresh };
+  const current = state.identity === identity ? state : {};
+  return { value: current.value, problem: current.problem, at: current.at };
+}
+
+/** Keeps the previous value on the page while the one for a new identity is loading. */
+export function useRetained<T>(live: Live<T>): Live<T> {
+  const last = useRef(live);
+  if (live.value !== undefined || live.problem) last.current = live;
+  return last.current;
 }

@@ -15,7 +15,7 @@ export function useNames(environments: Environment[]): Coordinate[] {
   useEffect(() => {
     if (environments.length === 0 || Date.now() - readAt < FRESH_MILLIS) return;
     const stop = new AbortController();
-    void Promise.all(environments.map((each) => namesOf(each.name, stop.signal)))
+    void Promise.all(environments.map((each) => listFiles(each.name, stop.signal)))
       .then((all) => {
         names = all.flat();
         readAt = Date.now();
@@ -28,11 +28,17 @@ export function useNames(environments: Environment[]): Coordinate[] {
   return names;
 }
 
-async function namesOf(environment: string, signal: AbortSignal): Promise<Coordinate[]> {
-  const found: Coordinate[] = [];
+/** A file with the number and time of its current release. */
+export interface FileSummary extends Coordinate {
+  release: number;
+  time: string;
+}
+
+export async function listFiles(environment: string, signal: AbortSignal): Promise<FileSummary[]> {
+  const found: FileSummary[] = [];
   let after: string | undefined;
   do {
-    const page: { files: Omit<Coordinate, "environment">[]; after: string | null } = await read(
+    const page: { files: Omit<FileSummary, "environment">[]; after: string | null } = await read(
       api`envs/${environment}/files`,
       { query: { limit: PAGE, after }, signal },
     );

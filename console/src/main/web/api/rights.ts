@@ -1,41 +1,56 @@
-import { api } from "./http";
-import { useLive } from "./live";
+import { Store } from "../ui/store";
+import { t } from "../words/words";
 import type { Coordinate } from "./types";
 
-export type Right = "edit" | "release" | "approve" | "rollback";
+export const VERBS = ["read", "read-secret", "report", "edit", "release", "approve", "rollback", "admin"] as const;
+
+export type Verb = (typeof VERBS)[number];
+
+/** Permissions on the files that match three patterns. */
+export interface Grant {
+  environment: string;
+  application: string;
+  file: string;
+  verbs: string[];
+}
 
 export interface Caller {
   name: string;
   role?: string;
-  grants?: { environment: string; application: string; file: string; verbs: string[] }[];
+  grants?: Grant[];
 }
 
-export function useCaller() {
-  return useLive<Caller>(api`whoami`, {}, 60);
+/** The user who is logged in. Pages render only while there is one. */
+export const currentUser = new Store<Caller | undefined>(undefined);
+
+/** Returns a sentence that names the first missing permission, if any. Omitted parts of a scope match any grant. */
+export function checkPermission(
+  scopes: Partial<Coordinate> | Partial<Coordinate>[],
+  ...verbs: Verb[]
+): string | undefined {
+  const grants = currentUser.value?.grants ?? [];
+  const missing = verbs.find((verb) =>
+    [scopes].flat().some((scope) => !grants.some((grant) => allows(grant, verb, scope))),
+  );
+  return missing && t.needsPermission(missing);
 }
 
-/** Names the first of these rights that the reader lacks for a file; while it is not known, none. */
-export function useLack(): (
-  file: Pick<Coordinate, "environment" | "application" | "file">,
-  ...rights: Right[]
-) => Right | undefined {
-  const grants = useCaller().value?.grants;
-  return (file, ...rights) =>
-    grants &&
-    rights.find(
-      (right) =>
-        !grants.some(
-          (each) =>
-            (each.verbs.includes(right) || each.verbs.includes("admin")) &&
-            fits(each.environment, file.environment) &&
-            fits(each.application, file.application) &&
-            fits(each.file, file.file),
-        ),
-    );
+/** Like {@link checkPermission}, for actions on the whole server cluster. */
+export function checkAdministrator(): string | undefined {
+  return currentUser.value?.role === "admin" ? undefined : t.needsPermission("admin");
 }
 
-/** A star in a pattern stands for any text. */
-function fits(pattern: string, name: string): boolean {
-  const parts = pattern.split("*").map((each) => each.replace(/[.+?^${}()|[\]\\]/g, "\\$&"));
-  return new RegExp(`^${parts.join(".*")}$`).test(name);
+function allows(grant: Grant, verb: Verb, scope: Partial<Coordinate>): boolean {
+  return (
+    (grant.verbs.includes(verb) || grant.verbs.includes("admin")) &&
+    matches(grant.environment, scope.environment) &&
+    matches(grant.application, scope.application) &&
+    matches(grant.file, scope.file)
+  );
+}
+
+/** A star in a pattern matches any text. */
+function matches(pattern: string, name: string | undefined): boolean {
+  const parts = pattern.split("*").map((part) => part.replace(/[.+?^${}()|[\]\\]/g, "\\$&"));
+  return name === undefined || new RegExp(`^${parts.join(".*")}$`).test(name);
 }

@@ -6,7 +6,7 @@ const KEPT_MAX = 500;
 /** Marks by what they are about, the oldest first; each holds for one text only. */
 function marks(): Record<string, string> {
   try {
-    return JSON.parse(localStorage.getItem(NAME) ?? "{}");
+    return JSON.parse(localStorage.getItem(NAME) ?? "{}") as Record<string, string>;
   } catch {
     return {};
   }

@@ -1,5 +1,10 @@
-/** The API's answers, as far as the console shows them. */
+// The API's bodies under the console's names. `generated.ts` comes from the OpenAPI document, where states are plain
+// strings. They are narrowed here, so that the compiler finds a state without a word or color.
+import type * as Api from "./generated";
 
+type Narrow<Body, Fields extends Partial<Body>> = Omit<Body, keyof Fields> & Fields;
+
+/** The address of a file. `cluster` is its overlay. */
 export interface Coordinate {
   environment: string;
   application: string;
@@ -7,102 +12,41 @@ export interface Coordinate {
   file: string;
 }
 
-export interface Release {
-  release: number;
-  kind: "NORMAL" | "ROLLBACK" | "TUNING";
-  author: string;
-  message: string;
-  time: string;
-  parent: number | null;
-  size: number;
-}
-
-export interface FileView extends Coordinate, Release {
-  current: boolean;
-  text: string;
-  keys?: Record<string, string>;
-  /** The keys whose values are masked. */
-  secretKeys?: string[];
-}
-
-export interface ListedFile extends Coordinate {
-  release: number;
-  author: string;
-  time: string;
-}
-
 /** Whether a release ever became current. */
 export type Outcome = "released" | "gray" | "pending" | "aborted";
 
-export interface ListedRelease extends Release {
-  gray: boolean;
-  rule?: string;
-  outcome?: Outcome;
-}
+export type FileView = Api.FileResponse;
+export type ListedFile = Api.FileListEntry;
+export type ListedRelease = Narrow<Api.ReleaseListEntry, { outcome?: Outcome }>;
+export type Releases = Narrow<Api.ReleaseList, { releases: ListedRelease[] }>;
+export type KeyChange = Api.DiffResponseKey;
+export type Difference = Narrow<
+  Omit<Api.DiffResponse, "from" | "to">,
+  { lines: Narrow<Api.DiffResponseLine, { kind: "same" | "removed" | "added" }>[] }
+>;
+export type Check = Api.CheckResponse;
+export type Hit = Api.SearchResponseHit;
+export type UnusedKeys = Api.UnusedKeyList;
+export type CanaryRule = Api.GrayRuleListEntry;
+export type FileSettings = Api.FileSettingsResponse;
+export type EnvironmentSettings = Api.EnvironmentSettingsResponse;
+export type Change = Narrow<
+  Api.ChangeInfo,
+  { state: "DRAFT" | "REVIEW" | "APPROVED" | "RELEASING" | "RELEASED" | "REJECTED" }
+>;
 
-export interface Releases {
-  current: number | null;
-  releases: ListedRelease[];
-  before: number | null;
-}
-
-export interface KeyChange {
-  key: string;
-  before?: string;
-  after?: string;
-}
-
-export interface Difference {
-  /** Whether the texts are so long that only their lines were compared. */
-  keysLeftOut?: boolean;
-  lines: { kind: "same" | "removed" | "added"; before?: number; after?: number; text: string }[];
-  keys: KeyChange[];
-}
-
-export interface FileOnInstance {
-  file: string;
-  offered?: number;
-  release: number;
-  state: "applied" | "rejected" | "offered";
-  reason?: string;
-  /** Absent if the instance does not report key statuses. */
-  keys?: KeyStatus[];
-}
-
-export interface KeyStatus {
-  key: string;
-  effect: "live" | "restart_required" | "overridden" | "not_read" | "failed" | "unknown";
-  detail: string;
-}
-
-export interface Instance {
-  id: string;
-  application: string;
-  cluster: string;
-  dataCentre: string;
-  ip: string;
-  node: string;
-  follower: boolean;
-  connected: string;
-  labels: Record<string, string>;
-  files: FileOnInstance[];
-}
-
-/** How many instances have a release of a file in this state. */
-export interface InstanceCount {
-  application: string;
-  file: string;
-  release: number;
-  state: FileOnInstance["state"];
-  instances: number;
-}
-
-export interface InstancePage {
-  count: number;
-  counts: InstanceCount[];
-  instances: Instance[];
-  after: string | null;
-}
+export type KeyStatus = Narrow<
+  Api.InstanceStatusKey,
+  { effect: "live" | "restart_required" | "overridden" | "not_read" | "failed" | "unknown" }
+>;
+export type FileOnInstance = Narrow<
+  Api.InstanceStatusFileState,
+  { state: "applied" | "rejected" | "offered"; keys?: KeyStatus[] }
+>;
+export type Instance = Narrow<Api.InstanceStatus, { files: FileOnInstance[] }>;
+export type InstanceCount = Api.InstanceSearchResponseCount;
+export type InstancePage = Narrow<Api.InstanceSearchResponse, { instances: Instance[] }>;
+export type EffectiveFile = Api.EffectiveResponseEntry;
 
 export type Phase =
   | "QUEUED"
@@ -116,195 +60,26 @@ export type Phase =
   | "COMMITTED"
   | "ABORTED"
   | "ROLLED_BACK";
-
 export type InstanceState =
   "OFFERED" | "ACCEPTED" | "PREPARED" | "APPLIED" | "REJECTED" | "FAILED" | "REVERTED" | "LOST";
+export type Rollout = Narrow<Api.RolloutResponse, { phase: Phase }>;
+export type RolloutInstance = Narrow<Api.RolloutInstanceListTarget, { state: InstanceState }>;
+export type Judged = Api.StageAssessment;
+export type Guard = Api.StageAssessmentCheck;
 
-export interface Stage {
-  count?: number;
-  percent?: number;
-  seconds: number;
-  judged: boolean;
-}
+export type Policy = Narrow<Api.PolicyInfo, { mode: "off" | "shadow" | "recommend" | "approve" | "auto" }>;
+export type PolicyDescription = Api.PolicyDescription;
+export type Decision = Api.DecisionListEntry;
+export type Explained = Api.DecisionExplanation;
+export type BacktestResult = Api.BacktestResponseReport;
+export type TuningPause = Api.OverrideEntry;
+export type TimelineEntry = Api.KeyTimelineEntry;
+/** An entry of an application's timeline. A deployment has no file. */
+export type ApplicationEvent = Narrow<Api.TimelinePageEntry, { file?: string; cluster?: string; outcome?: Outcome }>;
 
-export interface Rollout {
-  number: number;
-  environment: string;
-  phase: Phase;
-  step: number;
-  stage: number;
-  paused: boolean;
-  ended: boolean;
-  reason: string;
-  author: string;
-  message: string;
-  targets: number;
-  created: string;
-  moved: string;
-  change?: string;
-  strategy: "atomic" | "progressive" | "immediate";
-  stages?: Stage[];
-  files: { application: string; cluster: string; file: string; before: number; after: number }[];
-  states?: Partial<Record<InstanceState, number>>;
-  judged?: Judged[];
-}
-
-export interface RolloutInstance {
-  application: string;
-  id: string;
-  state: InstanceState;
-  reason: string;
-  time: string;
-}
-
-export interface Cluster {
-  self: string;
-  role: string;
-  leader: string | null;
-  term: number;
-  revision: number;
-  committedIndex: number;
-  appliedIndex: number;
-  members: Member[];
-  alarms: string[];
-}
-
-/** A node; what it says of itself is missing while it does not answer. */
-export interface Member {
-  id: string;
-  kind: "voter" | "learner" | "witness";
-  leader: boolean;
-  peerAddress?: string;
-  apiAddress?: string;
-  behind?: number;
-  diskFreeBytes?: number;
-  diskBytes?: number;
-  version?: string;
-  instances?: number;
-}
-
-export interface EnvironmentSettings {
-  approvals: number;
-  freezes: { from: string; to: string; reason: string }[];
-  keepReleases: number;
-  keepDays: number;
-}
-
-export interface Change {
-  id: string;
-  state: "DRAFT" | "REVIEW" | "APPROVED" | "RELEASING" | "RELEASED" | "REJECTED";
-  author: string;
-  message: string;
-  created: string;
-  approvers: string[];
-  due?: string;
-  note?: string;
-  /** Identifies the content; only a single change has it. */
-  digest?: string;
-  edits: (Omit<Coordinate, "environment"> & { delete: boolean; base: number; release?: number; text?: string })[];
-}
-
-export interface Hit extends Coordinate {
-  owner: string;
-  key?: string;
-  value?: string;
-}
-
-/** What releasing a text would do. */
-export interface Check {
-  valid: boolean;
-  current: number;
-  approvals: number;
-  problem?: { detail: string; line?: number; column?: number };
-  keys: KeyChange[];
-  /** Those of them that somebody else changed since the release that the text was made from. */
-  overwrites: KeyChange[];
-  /** Placeholders that nothing stands for. */
-  unresolved: string[];
-  freeze?: { until: string; reason: string };
-  policy?: { name: string; key: string; stages: { count?: number; percent?: number }[] };
-  /** The rollout that is changing the file. */
-  rollout?: number;
-  instances: number;
-}
-
-/** What happened to a key: a release by its number, or a decision of a policy. */
-export interface TimelineEntry {
-  time: string;
-  what: string;
-  by: string;
-  text: string;
-  number: number;
-  value?: string;
-}
-
-/** How a stage was judged by what its instances measure. */
-export interface Judged {
-  stage: number;
-  judgement: string;
-  reason: string;
-  at: string;
-  applications: { application: string; verdict: string; reason: string; guards: Guard[] }[];
-}
-
-export interface Guard {
-  guard: string;
-  verdict: string;
-  reason: string;
-  change?: number;
-  lower?: number;
-  upper?: number;
-  margin?: number;
-}
-
-/** A policy, the key that it looks after, and what it did last. */
-export interface Policy {
-  environment: string;
-  application: string;
-  policy: string;
-  owner: string;
-  mode: "off" | "shadow" | "recommend" | "approve" | "auto";
-  policyFile: string;
-  cluster: string;
-  file: string;
-  key: string;
-  /** Why it is switched off, why its key is pinned, why it decides nothing, why it lost trust; each empty when not. */
-  off: string;
-  pinned: string;
-  problem: string;
-  tripped?: string;
-  value?: string;
-  last?: { decision: number; time: string; outcome: string; sentence: string };
-  waiting?: { decision: number; from: string; to: string; until: string; approvers: string[] };
-}
-
-export interface Decision {
-  decision: number;
-  time: string;
-  outcome: string;
-  code: string;
-  key: string;
-  from: string;
-  to: string;
-  sentence: string;
-  release?: number;
-  rollout?: number;
-  then: { what: string; time: string; by: string; sentence: string; release?: number }[];
-}
-
-/** A decision with all that it rests on. */
-export interface Explained extends Decision {
-  mode: string;
-  reason: string;
-  wanted: string;
-  clamped?: string;
-  detail?: string;
-  passed?: string[];
-  evidence: Record<string, number | string | null>;
-  signals?: {
-    name: string;
-    value: number | null;
-    missing: string;
-    inputs: { question: string; value: number | null; instances: number; missing: string }[];
-  }[];
-}
+export type Cluster = Api.ClusterInfo;
+export type Member = Narrow<Api.MemberReport, { kind: "voter" | "learner" | "witness" }>;
+export type AuditRecord = Api.AuditPageEntry;
+export type Token = Api.TokenInfo;
+export type Channel = Api.ChannelResponse;
+export type NotificationDelivery = Narrow<Api.DeliveryResponse, { state: "pending" | "delivered" | "failed" }>;

@@ -8,6 +8,7 @@ import {
 } from "@codemirror/state";
 import { Decoration, EditorView, GutterMarker, WidgetType, gutter, type DecorationSet } from "@codemirror/view";
 import { compare, lines } from "../text/lines";
+import { displayText } from "../text/marks";
 
 /** Lines of the old text that are not in the new one. */
 class Removed extends WidgetType {
@@ -24,7 +25,7 @@ class Removed extends WidgetType {
     block.className = "removed";
     for (const each of this.text) {
       const line = document.createElement("del");
-      line.textContent = each || " ";
+      line.textContent = displayText(each) || " ";
       block.append(line);
     }
     return block;
@@ -85,7 +86,7 @@ export function difference(base: string): Extension {
     update(seen, transaction) {
       const told = transaction.effects.find((each) => each.is(compareWith));
       if (!told && !transaction.docChanged) return seen;
-      return look(transaction.state, told ? lines(told.value as string) : seen.base);
+      return look(transaction.state, told ? lines(told.value) : seen.base);
     },
     provide: (self) => EditorView.decorations.from(self, (seen) => seen.decorations),
   });

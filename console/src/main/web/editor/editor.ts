@@ -3,104 +3,141 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirro
 import { bracketMatching, indentOnInput } from "@codemirror/language";
 import { setDiagnostics } from "@codemirror/lint";
 import { highlightSelectionMatches, searchKeymap } from "@codemirror/search";
-import { EditorState } from "@codemirror/state";
-import { EditorView, drawSelection, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
-import type { Range } from "../text/keys";
+import { EditorState, Transaction, type Extension, type Text } from "@codemirror/state";
+import {
+  EditorView,
+  drawSelection,
+  highlightActiveLine,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from "@codemirror/view";
+import type { Check } from "../api/types";
+import { restoreLineEnds } from "../text/line-ends";
 import type { KnownKey } from "../text/schema";
 import { completion } from "./complete";
 import { compareWith, difference } from "./difference";
 import { languageOf } from "./language";
 import { looks } from "./looks";
+import { secretChips } from "./secrets";
 
-/** What is wrong with the text; without a place it is about all of it. */
-export interface Wrong extends Partial<Range> {
-  message: string;
+/** A range of text. Lines and columns count from 1, and the end is exclusive. */
+export interface Place {
+  line: number;
+  column: number;
+  endLine: number;
+  endColumn: number;
 }
 
 export interface Editor {
-  /** Replaces the text; what was there comes back with undo. */
   write(text: string): void;
   compareWith(base: string): void;
-  select(range: Range): void;
-  /** Underlines what is wrong, and says it to whoever points there. */
-  mark(wrong: Wrong | undefined): void;
+  select(place: Place): void;
+  /** Underlines the place of a problem. */
+  mark(problem: Check["problem"]): void;
   focus(): void;
   close(): void;
 }
 
-export interface Task {
+/** All texts have the file's own line ends. */
+export interface EditorOptions {
   file: string;
   text: string;
-  /** What the text is compared with. */
+  /** The text that edits are marked against. */
   base: string;
-  label: string;
-  /** What may be written, as far as a schema says it. */
-  keys: () => KnownKey[];
-  written: (text: string) => void;
-  /** Ctrl+Enter. */
-  done: () => void;
+  readOnly: boolean;
+  /** The keys that the file's schema describes. */
+  keys: KnownKey[];
+  onChange: (text: string) => void;
 }
 
-/**
- * Opens an editor in a shadow root of the host: there it brings its looks as constructed style sheets, which a strict
- * content security policy allows.
- */
-export function openEditor(host: HTMLElement, task: Task): Editor {
+/** Opens an editor in a shadow root, where its styles are constructed style sheets that the security policy allows. */
+export function openEditor(host: HTMLElement, options: () => EditorOptions): Editor {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-  const view = new EditorView({
-    root,
-    parent: root,
-    state: EditorState.create({
-      doc: task.text,
-      extensions: [
-        lineNumbers(),
-        difference(task.base),
-        history(),
-        drawSelection(),
-        indentOnInput(),
-        bracketMatching(),
-        highlightActiveLine(),
-        highlightSelectionMatches(),
-        languageOf(task.file),
-        completion(task.file, task.keys),
-        looks,
-        EditorView.contentAttributes.of({ "aria-label": task.label }),
-        EditorView.updateListener.of((update) => update.docChanged && task.written(update.state.doc.toString())),
-        keymap.of([
-          { key: "Mod-Enter", run: () => (task.done(), true) },
-          ...completionKeymap,
-          ...searchKeymap,
-          ...historyKeymap,
-          ...defaultKeymap,
-          indentWithTab,
-        ]),
-      ],
-    }),
+  // The last text that came from outside supplies the line ends, because CodeMirror keeps only line feeds.
+  let original = options().text;
+  let current = original;
+  const report = EditorView.updateListener.of(({ docChanged, transactions, state }) => {
+    if (!docChanged || transactions.some((transaction) => transaction.annotation(Transaction.remote))) return;
+    current = restoreLineEnds(original, state.doc.toString());
+    options().onChange(current);
   });
+  const view = new EditorView({ root, parent: root, doc: original, extensions: [report, createExtensions(options)] });
   return {
     write(text) {
-      if (text !== view.state.doc.toString())
-        view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } });
-    },
-    compareWith: (base) => view.dispatch({ effects: compareWith.of(base) }),
-    select(range) {
+      if (text === current) return;
+      current = original = text;
+      // Not undoable: undoing a merge would silently revert the other person's release.
       view.dispatch({
-        selection: { anchor: range.from, head: range.to },
-        effects: EditorView.scrollIntoView(range.from, { y: "center" }),
+        changes: { from: 0, to: view.state.doc.length, insert: text },
+        annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
       });
     },
-    mark(wrong) {
-      const end = view.state.doc.length;
-      const found = wrong?.from === undefined ? [] : [{ from: wrong.from, to: wrong.to ?? wrong.from }];
-      const all = found.map(({ from, to }) => ({
-        from: Math.min(from, end),
-        to: Math.min(to, end),
-        severity: "error" as const,
-        message: wrong!.message,
-      }));
-      view.dispatch(setDiagnostics(view.state, all));
+    compareWith: (base) => view.dispatch({ effects: compareWith.of(base) }),
+    select({ line, column, endLine, endColumn }) {
+      const anchor = toOffset(view.state.doc, line, column);
+      view.dispatch({
+        selection: { anchor, head: toOffset(view.state.doc, endLine, endColumn) },
+        effects: EditorView.scrollIntoView(anchor, { y: "center" }),
+      });
+      view.focus();
+    },
+    mark(problem) {
+      const { doc } = view.state;
+      const { line, column = 1, detail = "" } = problem ?? {};
+      view.dispatch(
+        setDiagnostics(
+          view.state,
+          line
+            ? [
+                {
+                  from: toOffset(doc, line, column),
+                  to: toOffset(doc, line, Infinity),
+                  severity: "error",
+                  message: detail,
+                },
+              ]
+            : [],
+        ),
+      );
     },
     focus: () => view.focus(),
     close: () => view.destroy(),
   };
+}
+
+function toOffset(doc: Text, line: number, column: number): number {
+  const { from, to } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+  return Math.min(to, from + Math.max(0, column - 1));
+}
+
+function createExtensions(options: () => EditorOptions): Extension {
+  const { file, base, readOnly } = options();
+  return [
+    lineNumbers(),
+    difference(base),
+    history(),
+    drawSelection(),
+    indentOnInput(),
+    bracketMatching(),
+    highlightActiveLine(),
+    highlightSelectionMatches(),
+    highlightSpecialChars(),
+    languageOf(file),
+    completion(file, () => options().keys),
+    secretChips,
+    looks,
+    EditorState.readOnly.of(readOnly),
+    EditorView.lineWrapping,
+    EditorView.contentAttributes.of({ "aria-label": file, tabindex: "0" }),
+    // Ctrl+Enter is the page's shortcut, and must not insert a line.
+    keymap.of([
+      { key: "Mod-Enter", run: () => true },
+      ...completionKeymap,
+      ...searchKeymap,
+      ...historyKeymap,
+      ...defaultKeymap,
+      indentWithTab,
+    ]),
+  ];
 }

@@ -1,137 +1,168 @@
-import { api } from "../api/http";
-import { useLive } from "../api/live";
-import type { InstanceCount, ListedFile } from "../api/types";
+import { fileLabel } from "../api/files";
+import { api, read, withQuery } from "../api/http";
+import { mutate, useLive } from "../api/live";
+import { checkPermission } from "../api/rights";
+import type { ListedFile, UnusedKeys } from "../api/types";
+import { ConnectGuide } from "../parts/connect";
+import { FreezeNotice } from "../parts/environment";
+import { FileTable, useFiles } from "../parts/files";
 import { at } from "../parts/here";
-import { InForce, Instances, useCounts } from "../parts/instances";
-import { NewFile } from "../parts/new-file";
-import { Page, Tabs } from "../parts/page";
-import { Shown } from "../parts/shown";
-import { Ago } from "../parts/time";
+import { Instances, useCounts } from "../parts/instances";
+import { CloneDialog } from "../parts/new-file";
+import { Button } from "../ui/button";
+import { Card } from "../ui/card";
+import { FormDialog, openDialog } from "../ui/dialog";
+import { Field } from "../ui/fields";
+import { FormValues } from "../ui/form";
+import { Menu } from "../ui/menu";
+import { Page, Tabs } from "../ui/page";
+import { Shown } from "../ui/shown";
+import { Table } from "../ui/table";
+import { Ago } from "../ui/time";
+import { showToast } from "../ui/toast";
 import { t } from "../words/words";
+import { CompareButton } from "./compare/compare";
+import { CreateButtons } from "./overview/overview";
 
-interface Props {
-  env: string;
-  app: string;
-  query: URLSearchParams;
-}
-
-/** An application of an environment: its files, who runs it, and which keys nobody reads. */
-export function ApplicationPage({ env, app, query }: Props) {
+/** An application in one environment: its files, its instances, and the keys that none of them reads. */
+export function ApplicationPage({ env, app, query }: { env: string; app: string; query: URLSearchParams }) {
   const tab = query.get("tab") ?? "files";
   const instances = useCounts(env, app);
-  const tabs = [
-    { id: "files", name: t.files },
-    { id: "instances", name: `${t.instances} ${instances.value?.count.toLocaleString() ?? ""}` },
-    { id: "unused", name: t.unusedKeys },
-  ];
+  const listing = useFiles(env, app);
+  const files = listing.value?.files ?? [];
+  const describe = async () =>
+    openDialog(<DetailsDialog env={env} app={app} details={await read(api`envs/${env}/apps/${app}`)} />);
+  const actions = (
+    <>
+      <CompareButton env={env} scope={{ application: app }} />
+      <CreateButtons env={env} app={app} />
+      <Menu>
+        <Button icon="history" label={t.timeline} href={at.story(env, app)} />
+        <Button
+          icon="edit"
+          label={t.editDetails}
+          blocked={checkPermission({ environment: env, application: app }, "admin")}
+          onClick={describe}
+        />
+        <Button
+          icon="copy"
+          label={t.clone}
+          disabled={files.length === 0}
+          blocked={checkPermission({}, "edit")}
+          onClick={() => openDialog(<CloneDialog env={env} files={files} />)}
+        />
+        <Button icon="download" label={t.exportZip} href={withQuery(api`envs/${env}/export`, { app })} />
+      </Menu>
+    </>
+  );
   return (
-    <Page
-      crumbs={[{ name: env, to: at.environment(env) }, { name: app }]}
-      aside={<a href={at.story(env, app)}>{t.timeline}</a>}
-    >
-      <Tabs tabs={tabs} chosen={tab} />
+    <Page title={app} crumbs={[{ name: env, to: at.environment(env) }]} actions={actions}>
+      <Tabs
+        chosen={tab}
+        tabs={[
+          { id: "files", name: t.files, count: files.length },
+          { id: "instances", name: t.instances, count: instances.value?.count },
+          { id: "unused", name: t.unusedKeys },
+          { id: "deleted", name: t.deletedFiles },
+        ]}
+      />
+      <FreezeNotice env={env} />
       {tab === "files" && (
-        <>
-          <Files env={env} app={app} counts={instances.value?.counts ?? []} />
-          <NewFile env={env} app={app} />
-        </>
+        <Card>
+          <Shown of={listing}>{() => <FileTable files={files} counts={instances.value?.counts} />}</Shown>
+        </Card>
       )}
       {tab === "instances" && (
         <Shown of={instances}>
           {({ count }) =>
-            count === 0 ? <Connect env={env} app={app} /> : <Instances env={env} app={app} query={query} />
+            count > 0 ? (
+              <Instances env={env} app={app} query={query} />
+            ) : (
+              <Card padded title={t.waitingForInstance}>
+                <ConnectGuide env={env} app={app} />
+              </Card>
+            )
           }
         </Shown>
       )}
-      {tab === "unused" && <Unused env={env} app={app} />}
+      {tab === "unused" && <UnusedKeyList env={env} app={app} />}
+      {tab === "deleted" && <DeletedFiles env={env} app={app} />}
     </Page>
   );
 }
 
-function Files({ env, app, counts }: { env: string; app: string; counts: InstanceCount[] }) {
-  const listing = useLive<{ files: ListedFile[] }>(api`envs/${env}/apps/${app}/files`);
+function DetailsDialog({
+  env,
+  app,
+  details,
+}: {
+  env: string;
+  app: string;
+  details: { owner: string; description: string };
+}) {
+  const save = async (values: FormValues) => {
+    await mutate("PUT", api`envs/${env}/apps/${app}`, {
+      body: { owner: values.text("owner"), description: values.text("description") },
+    });
+    showToast(t.saved);
+  };
   return (
-    <Shown of={listing}>
-      {({ files }) =>
-        files.length === 0 ? (
-          <p class="empty">{t.noFilesHere}</p>
-        ) : (
-          <div class="scrolls">
-            <table>
-              <thead>
-                <tr>
-                  <th>{t.file}</th>
-                  <th>{t.clusterOfFile}</th>
-                  <th>{t.release}</th>
-                  <th>{t.inForce}</th>
-                  <th>{t.by}</th>
-                </tr>
-              </thead>
-              <tbody>
-                {files.map((each) => (
-                  <tr key={at.file(each)}>
-                    <td class="wide">
-                      <a href={at.file(each)}>{each.file}</a>
-                    </td>
-                    <td>{each.cluster}</td>
-                    <td>r{each.release}</td>
-                    <td>
-                      {/* Instances name no cluster with a file, so overlays are told apart on their own pages. */}
-                      {files.filter((one) => one.file === each.file).length === 1 && (
-                        <InForce counts={counts.filter((one) => one.file === each.file)} release={each.release} />
-                      )}
-                    </td>
-                    <td>
-                      {each.author}, <Ago at={each.time} />
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
-          </div>
-        )
-      }
-    </Shown>
+    <FormDialog title={app} action={t.save} onSubmit={save}>
+      <Field name="owner" label={t.owner} initial={details.owner} />
+      <Field name="description" label={t.description} initial={details.description} />
+    </FormDialog>
   );
 }
 
-function Connect({ env, app }: { env: string; app: string }) {
+function UnusedKeyList({ env, app }: { env: string; app: string }) {
   return (
-    <div class="empty">
-      {t.noInstances}
-      <pre class="copy">{`AttuneClient client = AttuneClient.builder().endpoints("${location.host}").tokenFile(Path.of("token")).build();
-Config config = client.config(InstanceSpec.of("${app}-1", "${env}", "${app}"));`}</pre>
-    </div>
-  );
-}
-
-function Unused({ env, app }: { env: string; app: string }) {
-  const unused = useLive<{ instances: number; keys: { file: string; cluster: string; key: string }[] }>(
-    api`envs/${env}/apps/${app}/unused-keys`,
-    {},
-    30,
-  );
-  return (
-    <Shown of={unused}>
-      {({ instances, keys }) => (
-        <>
-          <p class="soft">
-            {instances === 0 ? t.nobodyReads : keys.length === 0 ? t.allRead(instances) : t.unread(instances)}
-          </p>
-          {instances > 0 && (
-            <ul class="rows">
-              {keys.map((each) => (
-                <li key={`${each.cluster}/${each.file}/${each.key}`}>
-                  <a class="code" href={at.file({ environment: env, application: app, ...each }, { key: each.key })}>
-                    {each.key}
+    <Card>
+      <Shown of={useLive<UnusedKeys>(api`envs/${env}/apps/${app}/unused-keys`, {}, 30)}>
+        {({ instances, keys }) => (
+          <Table
+            rows={instances > 0 ? keys : []}
+            empty={instances > 0 ? t.allRead : t.noReadReports}
+            columns={[
+              {
+                title: t.key,
+                cell: (row) => (
+                  <a href={at.file({ environment: env, application: app, ...row }, { key: row.key })}>
+                    <code>{row.key}</code>
                   </a>
-                  <small>{each.file}</small>
-                </li>
-              ))}
-            </ul>
-          )}
-        </>
-      )}
-    </Shown>
+                ),
+              },
+              { title: t.file, cell: ({ file }) => file },
+            ]}
+          />
+        )}
+      </Shown>
+    </Card>
+  );
+}
+
+function DeletedFiles({ env, app }: { env: string; app: string }) {
+  return (
+    <Card>
+      <Shown of={useLive<{ files: ListedFile[] }>(api`envs/${env}/apps/${app}/files`, { deleted: true }, 30)}>
+        {({ files }) => (
+          <Table
+            rows={files}
+            empty={t.noDeletedFiles}
+            columns={[
+              { title: t.file, cell: (file) => <a href={at.file(file)}>{fileLabel(file)}</a> },
+              {
+                title: t.lastChange,
+                kind: "soft",
+                cell: ({ author, time }) => (
+                  <>
+                    {author}, <Ago at={time} />
+                  </>
+                ),
+              },
+            ]}
+          />
+        )}
+      </Shown>
+    </Card>
   );
 }

@@ -1,30 +1,87 @@
-import { useHealth, type Health } from "../api/health";
+import { useHealth } from "../api/health";
 import { api } from "../api/http";
+import { mutate } from "../api/live";
 import { isSilent } from "../api/members";
+import { checkAdministrator } from "../api/rights";
 import type { Member } from "../api/types";
-import { Actions } from "../parts/actions";
-import { Mark } from "../parts/mark";
-import { Page } from "../parts/page";
-import { Shown } from "../parts/shown";
+import { Button } from "../ui/button";
+import { Card, Stat } from "../ui/card";
+import { confirmAction } from "../ui/dialog";
+import { Page } from "../ui/page";
+import { Shown } from "../ui/shown";
+import { Notice, Pill } from "../ui/status";
+import { Table } from "../ui/table";
 import { t } from "../words/words";
 
-/** Less free disk than this wants attention. */
-const FREE_MIN = 0.15;
+const FREE_DISK_WARNING = 0.15;
 
-export function ClusterPage() {
+export function ServersPage() {
   const health = useHealth(2);
-  const save = (
-    <a href={api`cluster/snapshot`} download>
-      {t.saveSnapshot}
-    </a>
-  );
+  const blocked = checkAdministrator();
+  const transfer = (to: string) =>
+    confirmAction({
+      action: t.transferLeadership,
+      effect: t.transferEffect(to),
+      run: () => mutate("POST", api`cluster/transfer`, { body: { to } }),
+    });
   return (
-    <Page crumbs={[{ name: t.cluster }]} aside={save}>
+    <Page
+      title={t.servers}
+      actions={<Button icon="download" label={t.downloadBackup} blocked={blocked} href={api`cluster/snapshot`} />}
+    >
       <Shown of={health}>
-        {(now) => (
+        {({ cluster, members, spare }) => (
           <>
-            <Standing health={now} />
-            <Members all={now.members} refresh={health.refresh} />
+            {cluster.alarms.map((alarm) => (
+              <Notice tone="warning">{alarm}</Notice>
+            ))}
+            <div class="fields">
+              <Stat label={t.roles.leader} value={cluster.leader ?? t.noLeader}>
+                {t.position(cluster.term, cluster.revision)}
+              </Stat>
+              <Stat label={t.faultTolerance} value={spare}>
+                {spare === 0 && t.noFaultTolerance}
+              </Stat>
+            </div>
+            <Card>
+              <Table
+                rows={members}
+                rowKey={({ id }) => id}
+                columns={[
+                  {
+                    title: t.node,
+                    cell: ({ id, apiAddress }) => (
+                      <>
+                        <strong>{id}</strong>
+                        <small class="block">{apiAddress}</small>
+                      </>
+                    ),
+                  },
+                  {
+                    title: t.role,
+                    cell: ({ leader, kind, readReplica }) =>
+                      readReplica ? t.readReplica : t.roles[leader ? "leader" : kind],
+                  },
+                  {
+                    title: t.lag,
+                    cell: (member) =>
+                      isSilent(member) ? <Pill tone="failed" label={t.unresponsive} /> : member.behind,
+                  },
+                  { title: t.diskFree, cell: (member) => <FreeDisk {...member} /> },
+                  { title: t.version, cell: ({ version }) => version },
+                  { title: t.instances, cell: ({ instances }) => instances },
+                  {
+                    kind: "actions",
+                    cell: (member) =>
+                      member.kind === "voter" &&
+                      !member.leader &&
+                      !isSilent(member) && (
+                        <Button label={t.transferLeadership} blocked={blocked} onClick={() => transfer(member.id)} />
+                      ),
+                  },
+                ]}
+              />
+            </Card>
           </>
         )}
       </Shown>
@@ -32,73 +89,8 @@ export function ClusterPage() {
   );
 }
 
-function Standing({ health: { cluster, fine, words, spare } }: { health: Health }) {
-  return (
-    <>
-      <p>
-        <Mark shape={fine ? "has" : "warning"}>
-          <strong>{words}</strong>
-        </Mark>{" "}
-        {cluster.leader && `${t.leads(cluster.leader)} ${t.survives(spare)}`}{" "}
-        <span class="soft">{t.position(cluster.term, cluster.revision)}</span>
-      </p>
-      {cluster.alarms.map((alarm) => (
-        <p class="note" key={alarm}>
-          <Mark shape="warning" />
-          {alarm}
-        </p>
-      ))}
-    </>
-  );
-}
-
-function Members({ all, refresh }: { all: Member[]; refresh: () => void }) {
-  const heirs = all.filter((each) => each.kind === "voter" && !each.leader && !isSilent(each));
-  return (
-    <>
-      <div class="scrolls">
-        <table>
-          <thead>
-            <tr>
-              <th>{t.node}</th>
-              <th>{t.role}</th>
-              <th class="number">{t.behind}</th>
-              <th class="number">{t.diskFree}</th>
-              <th>{t.version}</th>
-              <th class="number">{t.instances}</th>
-              <th>{t.clientAddress}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {all.map((each) => (
-              <tr key={each.id}>
-                <td>
-                  <strong>{each.id}</strong>
-                </td>
-                <td>{each.leader ? t.roles.leader : t.roles[each.kind]}</td>
-                <td class="number">{isSilent(each) ? <Mark shape="lost">{t.silent}</Mark> : each.behind}</td>
-                <td class="number">
-                  <Disk of={each} />
-                </td>
-                <td>{each.version}</td>
-                <td class="number">{each.instances?.toLocaleString()}</td>
-                <td class="code">{each.apiAddress}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      <Actions
-        done={refresh}
-        actions={heirs.map(({ id }) => ({ name: t.handOver(id), path: api`cluster/transfer`, body: { to: id } }))}
-      />
-    </>
-  );
-}
-
-function Disk({ of: { diskFreeBytes, diskBytes } }: { of: Member }) {
+function FreeDisk({ diskFreeBytes, diskBytes }: Member) {
   if (diskFreeBytes === undefined || !diskBytes) return null;
   const free = diskFreeBytes / diskBytes;
-  const words = `${Math.round(free * 100)} %`;
-  return free < FREE_MIN ? <Mark shape="warning">{words}</Mark> : <>{words}</>;
+  return <Pill tone={free < FREE_DISK_WARNING ? "warning" : "done"} label={`${Math.round(free * 100)}%`} />;
 }

@@ -1,54 +1,144 @@
-import type { Here } from "../parts/here";
-import { AdminPage } from "./admin/admin";
+import { useEffect } from "preact/hooks";
+import { withQuery } from "../api/http";
+import { at, go, type Here } from "../parts/here";
+import { Instances } from "../parts/instances";
+import { Button } from "../ui/button";
+import { Empty } from "../ui/card";
+import { Page } from "../ui/page";
+import { t } from "../words/words";
+import { AccessPage } from "./admin/access";
+import { AuditPage } from "./admin/audit";
+import { NotificationsPage } from "./admin/notifications";
+import { SettingsPage } from "./admin/settings";
 import { ApplicationPage } from "./application";
-import { ChangePage } from "./change";
-import { ClusterPage } from "./cluster";
+import { ChangePage } from "./changes/change";
+import { ChangesPage } from "./changes/changes";
+import { ServersPage } from "./cluster";
 import { ComparePage } from "./compare/compare";
-import { EnvironmentPage } from "./environment";
 import { FilePage } from "./file/file";
-import { HomePage } from "./home";
-import { NotFoundPage } from "./not-found";
+import { FlagsPage } from "./flags/flags";
+import { ApplicationsPage, OverviewPage } from "./overview/overview";
 import { DecisionPage } from "./policies/decision";
 import { PoliciesPage } from "./policies/policies";
 import { PolicyPage } from "./policies/policy";
-import { RolloutPage } from "./rollout/rollout";
+import { RolloutPage, RolloutsPage } from "./rollout/rollout";
 import { SearchPage } from "./search";
-import { ApplicationTimeline } from "./timeline/application";
-import { TimelinePage } from "./timeline/timeline";
+import { StartPage } from "./start";
+import { ApplicationTimelinePage } from "./timeline/application";
+import { KeyTimelinePage } from "./timeline/timeline";
 
-/** The page of an address. The key makes a new page of it when what it is about changes. */
-export function pageAt({ path, query }: Here) {
-  const key = path.join("/") + "?" + (query.get("cluster") ?? "");
-  const [first, env = "", kind, name = "", ...rest] = path;
-  if (first === undefined) return <HomePage />;
-  if (first === "cluster" && !env) return <ClusterPage />;
-  if (first === "admin" && !env) return <AdminPage query={query} />;
-  if (first === "compare" && !env) return <ComparePage query={query} />;
-  if (first === "search" && !env) return <SearchPage query={query} />;
-  if (first === "envs" && env) {
-    if (!kind) return <EnvironmentPage key={key} env={env} query={query} />;
-    if (kind === "rollouts" && /^[1-9]\d*$/.test(name))
-      return <RolloutPage key={key} env={env} number={Number(name)} />;
-    if (kind === "policies" && !name) return <PoliciesPage key={key} env={env} />;
-    if (kind === "changes" && name) return <ChangePage key={key} env={env} id={name} />;
-    if (kind === "apps" && name && rest.length === 0)
-      return <ApplicationPage key={key} env={env} app={name} query={query} />;
-    if (kind === "apps" && rest[0] === "policies" && rest[1]) {
-      const policy = { env, app: name, name: rest[1] };
-      if (rest[2] === "decisions") return <DecisionPage key={key} {...policy} number={Number(rest[3])} />;
-      return <PolicyPage key={key} {...policy} query={query} />;
-    }
-    const file = query.get("file");
-    if (kind === "apps" && rest[0] === "timeline" && file && query.get("key")) {
-      const at = { environment: env, application: name, cluster: query.get("cluster") ?? "default", file };
-      return <TimelinePage key={key} at={at} query={query} />;
-    }
-    if (kind === "apps" && rest[0] === "timeline" && rest.length === 1)
-      return <ApplicationTimeline key={key} env={env} app={name} query={query} />;
-    if (kind === "apps" && rest[0] === "files" && rest[1] && rest.length === 2) {
-      const at = { environment: env, application: name, cluster: query.get("cluster") ?? "default", file: rest[1] };
-      return <FilePage key={key} at={at} query={query} />;
+/** Returns the page of an address. `env` is the selected environment. */
+export function pageAt({ path, query }: Here, env: string) {
+  const [root = "", named, ...rest] = path;
+  const page = root === "envs" && named ? environmentPage(env, rest, query) : !named && globalPage(root, env, query);
+  return (
+    page || (
+      <Page title={t.pageNotFound}>
+        <Empty text={t.noSuchPage}>
+          <Button label={t.overview} href={at.home} />
+        </Empty>
+      </Page>
+    )
+  );
+}
+
+function globalPage(root: string, env: string, query: URLSearchParams) {
+  switch (root) {
+    case "":
+      return <OverviewPage env={env} />;
+    case "start":
+      return <StartPage env={env} />;
+    case "cluster":
+      return <ServersPage />;
+    case "search":
+      return <SearchPage query={query} />;
+    case "audit":
+      return <AuditPage query={query} />;
+    // Links from earlier versions name the audit log and the settings as tabs, and a comparison by its two sides.
+    case "admin":
+      if (query.get("tab") === "audit") return <Redirect to={withQuery(at.audit, Object.fromEntries(query))} />;
+      if (query.get("tab") === "rules" && env) return <Redirect to={at.section(query.get("env") ?? env, "settings")} />;
+      return <AccessPage query={query} />;
+    case "compare": {
+      const [target, application, file] = (query.get("right") ?? env).split("/");
+      return (
+        target && <Redirect to={at.compare(target, { from: query.get("left")?.split("/")[0], application, file })} />
+      );
     }
   }
-  return <NotFoundPage />;
+}
+
+function environmentPage(env: string, [section = "", name, ...rest]: string[], query: URLSearchParams) {
+  switch (section) {
+    case "":
+      return <ApplicationsPage env={env} />;
+    case "apps":
+      return name && applicationPage(env, name, rest, query);
+    case "flags":
+      return <FlagsPage env={env} query={query} />;
+    case "compare":
+      return <ComparePage env={env} query={query} />;
+    case "changes":
+      return name ? <ChangePage env={env} id={name} /> : <ChangesPage env={env} query={query} />;
+    case "rollouts":
+      return name ? (
+        /^[1-9]\d*$/.test(name) && <RolloutPage env={env} number={Number(name)} />
+      ) : (
+        <RolloutsPage env={env} />
+      );
+    case "policies":
+      return <PoliciesPage env={env} />;
+    case "instances":
+      return (
+        <Page title={t.instances}>
+          <Instances env={env} query={query} />
+        </Page>
+      );
+    case "notifications":
+      return <NotificationsPage env={env} />;
+    case "settings":
+      return <SettingsPage env={env} />;
+  }
+}
+
+function applicationPage(
+  env: string,
+  app: string,
+  [section = "", name, subsection, number]: string[],
+  query: URLSearchParams,
+) {
+  const toFile = (file: string) => ({
+    environment: env,
+    application: app,
+    cluster: query.get("cluster") ?? "default",
+    file,
+  });
+  switch (section) {
+    case "":
+      return <ApplicationPage env={env} app={app} query={query} />;
+    case "files":
+      return name && !subsection && <FilePage file={toFile(name.replaceAll("~", "/"))} query={query} />;
+    case "policies": {
+      if (!name) return undefined;
+      const id = { environment: env, application: app, policy: name };
+      return subsection === "decisions" ? (
+        <DecisionPage id={id} number={Number(number)} />
+      ) : (
+        <PolicyPage id={id} query={query} />
+      );
+    }
+    case "timeline": {
+      const { file, key } = Object.fromEntries(query);
+      return file && key ? (
+        <KeyTimelinePage file={toFile(file)} name={key} query={query} />
+      ) : (
+        <ApplicationTimelinePage env={env} app={app} query={query} />
+      );
+    }
+  }
+}
+
+function Redirect({ to }: { to: string }) {
+  useEffect(() => go(to, "replace"), [to]);
+  return null;
 }

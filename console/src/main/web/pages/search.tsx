@@ -1,73 +1,49 @@
+import { fileLabel } from "../api/files";
 import { api } from "../api/http";
 import { useLive } from "../api/live";
 import type { Hit } from "../api/types";
+import { EnvironmentName } from "../parts/environment";
 import { at, setQuery } from "../parts/here";
-import { Page } from "../parts/page";
-import { Shown } from "../parts/shown";
+import { Card } from "../ui/card";
+import { Field } from "../ui/fields";
+import { Page } from "../ui/page";
+import { Shown } from "../ui/shown";
+import { Notice } from "../ui/status";
+import { Table } from "../ui/table";
 import { t } from "../words/words";
 
-/** Everything that a text is found in, by file. */
 export function SearchPage({ query }: { query: URLSearchParams }) {
   const q = query.get("q") ?? "";
   const found = useLive<{ hits: Hit[]; truncated: boolean }>(q ? api`search` : undefined, { q }, 30);
   return (
-    <Page crumbs={[{ name: t.search }]}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          setQuery({ q: String(new FormData(event.currentTarget).get("q")) }, "push");
-        }}
-      >
-        <input type="search" name="q" key={q} defaultValue={q} aria-label={t.find} placeholder={t.find} size={50} />
-      </form>
-      {!q && <p class="empty">{t.searched}</p>}
+    <Page title={t.search}>
+      <Field
+        key={q}
+        type="search"
+        label={t.find}
+        initial={q}
+        onChange={(event) => setQuery({ q: event.currentTarget.value }, "push")}
+      />
+      {found.value?.truncated && <Notice tone="warning">{t.moreHits}</Notice>}
       {q && (
-        <Shown of={found}>
-          {({ hits, truncated }) => (
-            <>
-              {hits.length === 0 && (
-                <p class="empty">
-                  {t.noHits(q)} {t.searched}
-                </p>
-              )}
-              {truncated && <p class="note">{t.moreHits(hits.length)}</p>}
-              {hits.length > 0 && <Hits hits={hits} />}
-            </>
-          )}
-        </Shown>
+        <Card>
+          <Shown of={found}>
+            {({ hits }) => (
+              <Table
+                rows={hits}
+                portion={200}
+                empty={t.noHits(q)}
+                columns={[
+                  { title: t.file, cell: (hit) => <a href={at.hit(hit)}>{fileLabel(hit)}</a> },
+                  { title: t.environment, cell: ({ environment }) => <EnvironmentName name={environment} /> },
+                  { title: t.key, cell: ({ key, line }) => (key ? <code>{key}</code> : line && t.lineNumber(line)) },
+                  { title: t.value, cell: ({ value }) => <code>{value}</code> },
+                ]}
+              />
+            )}
+          </Shown>
+        </Card>
       )}
     </Page>
-  );
-}
-
-function Hits({ hits }: { hits: Hit[] }) {
-  return (
-    <div class="scrolls">
-      <table>
-        <thead>
-          <tr>
-            <th>{t.environment}</th>
-            <th>{t.file}</th>
-            <th>{t.key}</th>
-            <th>{t.value}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {hits.map((hit) => (
-            <tr key={at.file(hit, { key: hit.key })}>
-              <td>{hit.environment}</td>
-              <td>
-                <a href={at.file(hit, { key: hit.key })}>
-                  {hit.application} / {hit.cluster === "default" ? "" : `${hit.cluster} / `}
-                  {hit.file}
-                </a>
-              </td>
-              <td class="code">{hit.key}</td>
-              <td class="code wide">{hit.value}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
   );
 }

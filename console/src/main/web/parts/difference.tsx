@@ -1,57 +1,141 @@
-import type { Difference } from "../api/types";
+import { useMemo, useState } from "preact/hooks";
+import { filePath } from "../api/files";
+import { ONCE, useLive } from "../api/live";
+import type { Coordinate, Difference, KeyChange } from "../api/types";
+import type { Content } from "../text/content";
+import { describeLineEnds } from "../text/line-ends";
+import { differenceOf } from "../text/lines";
+import { displayText, displayValue, markChanges } from "../text/marks";
+import { Button } from "../ui/button";
+import { Empty } from "../ui/card";
+import { usePortion } from "../ui/portion";
+import { Shown } from "../ui/shown";
+import { Notice } from "../ui/status";
 import { t } from "../words/words";
-import { usePortion } from "./portion";
 import { Values } from "./values";
 
-/** Equal lines that are shown around a difference. */
-const AROUND = 3;
+const CONTEXT_LINES = 3;
+const PORTION = 1_000;
+/** Longer files are compared by key only on request, because parsing them delays the diff. */
+const KEYS_UP_TO_LINES = 1_000;
+const SIGNS = { same: "", removed: "−", added: "+" };
 
-type Line = Difference["lines"][number];
+type Line = Difference["lines"][number] & { counterpart?: string };
 
-/** What differs between two releases: keys first, then lines; long equal stretches are left out. */
+/** A diff: the changed keys, then the changed lines with marks on the words that differ. */
 export function DifferenceView({ of }: { of: Difference }) {
-  const [rows, more] = usePortion(folded(of.lines));
-  if (of.lines.every((each) => each.kind === "same")) return <p class="empty">{t.equal}</p>;
+  const [rows, more] = usePortion(
+    useMemo(() => fold(pair(of.lines)), [of.lines]),
+    PORTION,
+  );
+  if (of.lines.every((line) => line.kind === "same")) return <Empty text={t.noChangedLines} />;
   return (
     <>
-      {of.keys.length > 0 && <Values keys={of.keys} />}
+      <Values keys={of.keys} />
       <div class="difference">
         <table>
           <tbody>
-            {rows.map((each, i) =>
-              typeof each === "number" ? (
-                <tr class="skipped" key={i}>
-                  <td colSpan={4}>{t.equalLines(each)}</td>
+            {rows.map((row) =>
+              typeof row === "number" ? (
+                <tr class="skipped">
+                  <td colSpan={4}>{t.unchangedLines(row)}</td>
                 </tr>
               ) : (
-                <tr class={each.kind} key={i}>
-                  <td class="at">{each.before}</td>
-                  <td class="at">{each.after}</td>
-                  <td class="at">{{ same: "", removed: "−", added: "+" }[each.kind]}</td>
-                  <td class="text">{each.text}</td>
+                <tr class={row.kind}>
+                  <td class="at">{row.before}</td>
+                  <td class="at">{row.after}</td>
+                  <td class="at">{SIGNS[row.kind]}</td>
+                  <td class="text">
+                    <MarkedLine {...row} />
+                  </td>
                 </tr>
               ),
             )}
           </tbody>
         </table>
+        {more}
       </div>
-      {more && <p>{more}</p>}
     </>
   );
 }
 
-/** Lines near a difference, and how many equal ones lie between. */
-function folded(lines: Line[]): (Line | number)[] {
-  const near = lines.map(() => false);
-  lines.forEach((line, i) => {
-    if (line.kind !== "same") near.fill(true, Math.max(0, i - AROUND), i + AROUND + 1);
+function MarkedLine({ text, counterpart = text }: Line) {
+  const segments = useMemo(() => markChanges(text, counterpart), [text, counterpart]);
+  return (
+    <>
+      {segments.map((segment) =>
+        segment.changed ? <mark>{displayValue(segment.text)}</mark> : displayText(segment.text),
+      )}
+    </>
+  );
+}
+
+/** The diff of two contents, including a change of encoding or line ends. */
+export function ContentDiff({ before, after, keys = [] }: { before: Content; after: Content; keys?: KeyChange[] }) {
+  const diff = useMemo(() => differenceOf(before.text, after.text), [before.text, after.text]);
+  const [oldEnds, newEnds] = [describeLineEnds(before.text), describeLineEnds(after.text)];
+  const converted =
+    before.text !== "" && (before.encoding !== after.encoding || (oldEnds && newEnds && oldEnds !== newEnds));
+  return (
+    <>
+      {converted && (
+        <Notice tone="warning">
+          {t.encodingChanges(`${before.encoding} ${oldEnds}`, `${after.encoding} ${newEnds}`)}
+        </Notice>
+      )}
+      <DifferenceView of={{ ...diff, keys }} />
+    </>
+  );
+}
+
+/** The diff of two releases. Without `from`, the release is compared with its parent. */
+export function ReleaseDiff({ file, from, to }: { file: Coordinate; from?: number; to: number }) {
+  const [keysUpToLines, setKeysUpToLines] = useState<number | undefined>(KEYS_UP_TO_LINES);
+  const diff = useLive<Difference>(
+    `${filePath(file)}/diff`,
+    { cluster: file.cluster, from: from || undefined, to, keysUpToLines },
+    ONCE,
+  );
+  return (
+    <>
+      {diff.value?.keysLeftOut && (
+        <div class="padded">
+          <Button label={t.compareValues} onClick={() => setKeysUpToLines(undefined)} />
+        </div>
+      )}
+      <Shown of={diff}>{(found) => <DifferenceView of={found} />}</Shown>
+    </>
+  );
+}
+
+/** Pairs each removed line with the added line that replaces it. */
+function pair(all: Line[]): Line[] {
+  const paired = all.map((line) => ({ ...line }));
+  let removed: Line[] = [];
+  let next = 0;
+  for (const line of paired) {
+    if (line.kind === "same") [removed, next] = [[], 0];
+    else if (line.kind === "removed") removed.push(line);
+    else if (next < removed.length) {
+      const old = removed[next++]!;
+      [old.counterpart, line.counterpart] = [line.text, old.text];
+    }
+  }
+  return paired;
+}
+
+/** Replaces each run of lines that is far from a change with its length. */
+function fold(all: Line[]): (Line | number)[] {
+  const near = all.map(() => false);
+  all.forEach((line, i) => {
+    if (line.kind !== "same") near.fill(true, Math.max(0, i - CONTEXT_LINES), i + CONTEXT_LINES + 1);
   });
-  const shown: (Line | number)[] = [];
-  lines.forEach((line, i) => {
-    const last = shown.at(-1);
-    if (near[i]) shown.push(line);
-    else if (typeof last === "number") shown[shown.length - 1] = last + 1;
-    else shown.push(1);
+  const rows: (Line | number)[] = [];
+  all.forEach((line, i) => {
+    const last = rows.at(-1);
+    if (near[i]) rows.push(line);
+    else if (typeof last === "number") rows[rows.length - 1] = last + 1;
+    else rows.push(1);
   });
-  return shown;
+  return rows;
 }

@@ -1,7 +1,8 @@
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { BASE } from "../api/base";
+import { toSegment } from "../api/files";
 import { withQuery, type Query } from "../api/http";
-import type { Coordinate, Policy } from "../api/types";
+import type { Coordinate, Hit, Policy } from "../api/types";
 
 /** Where the reader is: the path below the console, decoded, and the query. */
 export interface Here {
@@ -19,7 +20,7 @@ function here(): Here {
 
 export function useHere(): Here {
   const [now, setNow] = useState(here);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const moved = () => setNow(here());
     followers.add(moved);
     return () => void followers.delete(moved);
@@ -50,7 +51,8 @@ export function followLinks(): void {
     const link = (event.target as Element).closest?.("a");
     if (!link || event.defaultPrevented || event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey)
       return;
-    if (link.origin !== location.origin || !link.pathname.startsWith(ROOT) || link.target || link.download) return;
+    if (link.origin !== location.origin || !link.pathname.startsWith(ROOT) || link.target || link.download || link.hash)
+      return;
     event.preventDefault();
     go(link.pathname + link.search);
   });
@@ -60,7 +62,7 @@ function path(parts: TemplateStringsArray, ...values: (string | number)[]): stri
   return ROOT + String.raw({ raw: parts }, ...values.map((each) => encodeURIComponent(String(each))));
 }
 
-type PolicyName = Pick<Policy, "environment" | "application" | "policy">;
+export type PolicyName = Pick<Policy, "environment" | "application" | "policy">;
 
 function policy(of: PolicyName): string {
   return path`envs/${of.environment}/apps/${of.application}/policies/${of.policy}`;
@@ -72,10 +74,12 @@ export const at = {
   environment: (env: string) => path`envs/${env}`,
   application: (env: string, app: string) => path`envs/${env}/apps/${app}`,
   file: (file: Coordinate, query: Query = {}) =>
-    withQuery(path`envs/${file.environment}/apps/${file.application}/files/${file.file}`, {
+    withQuery(path`envs/${file.environment}/apps/${file.application}/files/${toSegment(file.file)}`, {
       cluster: file.cluster === "default" ? undefined : file.cluster,
       ...query,
     }),
+  hit: (hit: Coordinate & Partial<Hit>): string =>
+    at.file(hit, !hit.key && hit.line ? { view: "text", line: hit.line } : { key: hit.key }),
   story: (env: string, app: string) => path`envs/${env}/apps/${app}/timeline`,
   timeline: ({ environment, application, cluster, file }: Coordinate, key: string) =>
     withQuery(path`envs/${environment}/apps/${application}/timeline`, {
@@ -88,8 +92,15 @@ export const at = {
   policies: (env: string) => path`envs/${env}/policies`,
   policy,
   decision: (of: PolicyName, number: number) => `${policy(of)}/decisions/${number}`,
-  compare: (left: string, right: string) => withQuery(path`compare`, { left, right }),
+  compare: (env: string, query: Query = {}) => withQuery(path`envs/${env}/compare`, query),
   search: (q: string) => withQuery(path`search`, { q }),
   cluster: path`cluster`,
-  admin: path`admin`,
+  access: path`admin`,
+  audit: path`audit`,
+  start: path`start`,
+  section: (
+    env: string,
+    name: "flags" | "changes" | "rollouts" | "instances" | "notifications" | "settings",
+    query: Query = {},
+  ) => withQuery(path`envs/${env}/${name}`, query),
 };

@@ -1,179 +1,180 @@
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { api } from "../api/http";
-import { useLive, type Live } from "../api/live";
-import type { Coordinate, FileOnInstance, Instance, InstanceCount, InstancePage } from "../api/types";
+import { useLive, useRetained, type Live } from "../api/live";
+import type { Coordinate, FileOnInstance, InstanceCount, InstancePage, KeyStatus } from "../api/types";
+import { Button, Segments } from "../ui/button";
+import { Card } from "../ui/card";
+import { openDialog } from "../ui/dialog";
+import { Filter } from "../ui/fields";
+import { Shown } from "../ui/shown";
+import { Count, Pill, type Tone } from "../ui/status";
+import { Pager, Table } from "../ui/table";
+import { Ago } from "../ui/time";
 import { t } from "../words/words";
+import { EffectiveDialog } from "./effective";
 import { setQuery } from "./here";
-import { Mark, type Shape } from "./mark";
-import { Shown } from "./shown";
-import { Ago } from "./time";
 
 const PAGE = 100;
-const SHAPES: Record<FileOnInstance["state"], Shape> = { applied: "has", offered: "half", rejected: "refused" };
+const STATE_TONES: Record<FileOnInstance["state"], Tone> = { applied: "done", offered: "active", rejected: "failed" };
 
-/** How many instances have which release of an application's files, or of one; without the instances themselves. */
+export const EFFECT_TONES: Record<KeyStatus["effect"], Tone> = {
+  live: "done",
+  restart_required: "warning",
+  overridden: "warning",
+  not_read: "idle",
+  failed: "failed",
+  unknown: "idle",
+};
+
+/** Polls how many instances have which release of an application's files, or of one file. */
 export function useCounts(env: string, app: string, file?: Coordinate): Live<InstancePage> {
-  return useLive<InstancePage>(api`envs/${env}/instances`, {
-    app,
-    file: file?.file,
-    cluster: file?.cluster,
-    limit: 1,
-  });
+  return useLive(api`envs/${env}/instances`, { app, file: file?.file, cluster: file?.cluster, limit: 1 });
 }
 
-interface Props {
-  env: string;
-  app: string;
-  /** Only those that get this file, and what they did with it. */
-  file?: Coordinate;
-  query: URLSearchParams;
+export function sumInstances(counts: { instances: number }[]): number {
+  return counts.reduce((sum, count) => sum + count.instances, 0);
 }
 
-/** Connected instances by page, and what each did with its files or with one of them. */
-export function Instances({ env, app, file, query }: Props) {
-  const [q, setQ] = useState("");
-  const [after, setAfter] = useState<string>();
-  const state = query.get("state") ?? undefined;
-  const release = query.get("release") ?? undefined;
-  const found = useLive<InstancePage>(api`envs/${env}/instances`, {
-    app,
-    file: file?.file,
-    cluster: file?.cluster,
-    q,
-    state,
-    release,
-    after,
-    limit: PAGE,
-  });
-  const choose = (one?: InstanceCount) => {
-    const chosen = one && !(one.state === state && String(one.release) === release);
-    setAfter(undefined);
-    setQuery({ state: chosen ? one.state : undefined, release: chosen ? String(one.release) : undefined });
-  };
+export function formatLabels(labels: Record<string, string>): string[] {
+  return Object.entries(labels).map(([name, value]) => `${name}=${value}`);
+}
+
+/** How many instances have applied the current release of a file, and how many rejected one. */
+export function Delivery({ counts, release }: { counts: InstanceCount[]; release: number }) {
+  const all = sumInstances(counts);
+  const applied = sumInstances(counts.filter((count) => count.release === release && count.state === "applied"));
+  const rejected = sumInstances(counts.filter((count) => count.state === "rejected"));
+  if (all === 0) return <span class="count">r{release}</span>;
   return (
     <>
-      <div class="choices">
-        <input
-          type="search"
-          placeholder={t.filterInstances}
-          aria-label={t.filterInstances}
-          onInput={(event) => {
-            setAfter(undefined);
-            setQ(event.currentTarget.value);
-          }}
-        />
-        {file &&
-          found.value?.counts.map((each) => (
-            <button
-              type="button"
-              class="plain"
-              key={`${each.release} ${each.state}`}
-              aria-pressed={each.state === state && String(each.release) === release}
-              onClick={() => choose(each)}
-            >
-              <Mark shape={SHAPES[each.state]}>
-                r{each.release} {t.onInstance[each.state]} {each.instances.toLocaleString()}
-              </Mark>
-            </button>
-          ))}
-      </div>
-      <Shown of={found}>
-        {({ instances, count, after: next }) => (
-          <>
-            <Rows all={next || after ? instances : [...instances].sort(byTrouble)} one={file !== undefined} />
-            {(next || after) && (
-              <p>
-                {after && (
-                  <button type="button" onClick={() => setAfter(undefined)}>
-                    {t.firstPage}
-                  </button>
-                )}{" "}
-                {next && (
-                  <button type="button" onClick={() => setAfter(next)}>
-                    {t.nextPage}
-                  </button>
-                )}{" "}
-                <span class="soft">{t.instanceCount(count)}</span>
-              </p>
-            )}
-          </>
-        )}
-      </Shown>
+      <Pill tone={applied === all ? "done" : "active"} label={t.releaseOn(release, applied, all)} />{" "}
+      {rejected > 0 && <Pill tone="failed" label={t.rejectedCount(rejected)} />}
     </>
   );
 }
 
-/** Those that refused first, then by name. */
-function byTrouble(a: Instance, b: Instance): number {
-  const refused = (each: Instance) => each.files.some((one) => one.state === "rejected");
-  return Number(refused(b)) - Number(refused(a)) || a.id.localeCompare(b.id, undefined, { numeric: true });
+interface Props {
+  env: string;
+  app?: string;
+  file?: Coordinate;
+  query: URLSearchParams;
 }
 
-function Rows({ all, one }: { all: Instance[]; one: boolean }) {
+/** The connected instances of an environment, an application or a file. */
+export function Instances({ env, app, file, query }: Props) {
+  const [after, setAfter] = useState<string>();
+  const [q, setQ] = useState("");
+  const { state, effect, release } = Object.fromEntries(query);
+  const page = useRetained(
+    useLive<InstancePage>(api`envs/${env}/instances`, {
+      app,
+      file: file?.file,
+      cluster: file?.cluster,
+      q,
+      state,
+      effect,
+      release,
+      after,
+      limit: PAGE,
+    }),
+  );
+  useLayoutEffect(() => setAfter(undefined), [q, state, effect]);
+  const effects = t.keyEffect;
+  const states = t.onInstance;
+  const filters = {
+    all: t.all,
+    rejected: states.rejected,
+    restart_required: effects.restart_required,
+    overridden: effects.overridden,
+  };
+  const select = (value: string) =>
+    setQuery({
+      state: value in states ? value : undefined,
+      effect: value in effects ? value : undefined,
+      release: undefined,
+    });
   return (
-    <div class="scrolls">
-      <table>
-        <thead>
-          <tr>
-            <th>{t.instance}</th>
-            <th>{t.has}</th>
-            <th>{t.place}</th>
-            <th>{t.labels}</th>
-            <th>{t.connected}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {all.map((each) => (
-            <tr key={`${each.id} ${each.connected}`}>
-              <td>{each.id}</td>
-              <td class="links">
-                {each.files.map((on) => (
-                  <Mark shape={SHAPES[on.state]} key={on.file}>
-                    <span>
-                      {!one && `${on.file} `}r{on.release} {on.state !== "applied" && t.onInstance[on.state]}
-                      {on.reason && <small> “{on.reason}”</small>}
-                      {on.keys
-                        ?.filter((status) => status.effect !== "live")
+    <Card
+      extra={
+        <>
+          <Segments<string> label={t.status} options={filters} value={state ?? effect ?? "all"} onChange={select} />
+          <Count of={page.value?.count} />
+        </>
+      }
+      actions={<Filter label={t.filterInstances} value={q} onChange={setQ} />}
+    >
+      <Shown of={page}>
+        {({ instances, after: next }) => (
+          <>
+            <Table
+              rows={instances.toSorted((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }))}
+              empty={t.noMatchingInstances}
+              columns={[
+                {
+                  title: t.instance,
+                  cell: ({ id, application }) => (
+                    <>
+                      <strong>{id}</strong>
+                      {!app && <small class="block">{application}</small>}
+                    </>
+                  ),
+                },
+                {
+                  title: t.release,
+                  kind: "text",
+                  cell: ({ files }) => (
+                    <div class="stack tight">
+                      {files
+                        .filter(
+                          (status) =>
+                            !file || status.file === file.file || !files.some((other) => other.file === file.file),
+                        )
                         .map((status) => (
-                          <small key={status.key} title={status.detail}>
-                            {" "}
-                            · {status.key}: {t.keyEffect[status.effect]}
-                          </small>
+                          <FileStatus status={status} />
                         ))}
-                    </span>
-                  </Mark>
-                ))}
-              </td>
-              <td>{[each.dataCentre, each.ip].filter(Boolean).join(" · ")}</td>
-              <td>{labels(each)}</td>
-              <td>
-                <Ago at={each.connected} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+                    </div>
+                  ),
+                },
+                {
+                  title: t.address,
+                  kind: "soft",
+                  cell: ({ dataCentre, ip, labels }) =>
+                    [ip, dataCentre, ...formatLabels(labels)].filter(Boolean).join(" · "),
+                },
+                { title: t.connected, kind: "narrow soft", cell: ({ connected }) => <Ago at={connected} /> },
+                {
+                  kind: "actions",
+                  cell: (instance) => (
+                    <Button
+                      label={t.effectiveConfig}
+                      onClick={() => openDialog(<EffectiveDialog env={env} instance={instance} />)}
+                    />
+                  ),
+                },
+              ]}
+            />
+            <Pager current={after} next={next} onChange={setAfter} />
+          </>
+        )}
+      </Shown>
+    </Card>
   );
 }
 
-function labels(instance: Instance): string {
-  return Object.entries(instance.labels)
-    .map(([name, value]) => `${name}=${value}`)
-    .join(" ");
-}
-
-/** On how many of those that get a file its current release is in force, and how many refused one. */
-export function InForce({ counts, release }: { counts: InstanceCount[]; release: number }) {
-  const sum = (some: InstanceCount[]) => some.reduce((all, each) => all + each.instances, 0);
-  const all = sum(counts);
-  const here = sum(counts.filter((each) => each.release === release && each.state === "applied"));
-  const refused = sum(counts.filter((each) => each.state === "rejected"));
-  if (all === 0) return null;
+function FileStatus({ status }: { status: FileOnInstance }) {
   return (
     <>
-      <Mark shape={here === all ? "has" : "half"}>{t.onOf(here, all)}</Mark>{" "}
-      {refused > 0 && <Mark shape="refused">{t.refusedBy(refused)}</Mark>}
+      <div>
+        <Pill tone={STATE_TONES[status.state]} label={t.onInstance[status.state]} /> {status.file} r{status.release}{" "}
+        <small>{status.reason}</small>
+      </div>
+      {status.keys
+        ?.filter(({ effect }) => effect !== "live")
+        .map(({ key, effect, detail }) => (
+          <div>
+            <Pill tone={EFFECT_TONES[effect]} label={t.keyEffect[effect]} /> <code>{key}</code> <small>{detail}</small>
+          </div>
+        ))}
     </>
   );
 }

@@ -1,14 +1,16 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { preferences } from "./preferences";
 
 /** What each key does on a page: `Mod+k` is Ctrl or Command with K, `e` the bare letter, which counts outside fields only. */
 export function useKeys(keys: Record<string, () => void>): void {
   const now = useRef(keys);
   now.current = keys;
-  useEffect(() => {
+  useLayoutEffect(() => {
     const pressed = (event: KeyboardEvent) => {
       const held = event.ctrlKey || event.metaKey;
       const act = now.current[(held ? "Mod+" : "") + event.key];
-      if (!act || event.altKey || event.isComposing || (!held && writes(event))) return;
+      if (!act || event.altKey || event.isComposing || document.querySelector("dialog[open]")) return;
+      if (!held && (writes(event) || !preferences.shortcuts)) return;
       event.preventDefault();
       act();
     };

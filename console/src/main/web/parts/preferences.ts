@@ -3,17 +3,29 @@ interface Preferences {
   language: "en" | "zh";
   theme: "system" | "light" | "dark";
   zone: "local" | "utc";
+  /** Whether shortcuts of a single key are enabled. */
+  shortcuts: boolean;
+  favorites: string[];
+  /** The environment of pages whose address names none. */
+  environment: string;
 }
 
 const NAME = "attune.preferences";
 
 function usual(): Preferences {
-  return { language: navigator.language.toLowerCase().startsWith("zh") ? "zh" : "en", theme: "system", zone: "local" };
+  return {
+    language: globalThis.navigator?.language.toLowerCase().startsWith("zh") ? "zh" : "en",
+    theme: "system",
+    zone: "local",
+    shortcuts: true,
+    favorites: [],
+    environment: "",
+  };
 }
 
 function stored(): Preferences {
   try {
-    return { ...usual(), ...JSON.parse(localStorage.getItem(NAME) ?? "{}") };
+    return { ...usual(), ...(JSON.parse(localStorage.getItem(NAME) ?? "{}") as Partial<Preferences>) };
   } catch {
     return usual();
   }

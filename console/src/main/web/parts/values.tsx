@@ -1,20 +1,37 @@
 import type { KeyChange } from "../api/types";
+import { MASK, displayText, displayValue } from "../text/marks";
+import { Table } from "../ui/table";
 import { t } from "../words/words";
-import { usePortion } from "./portion";
 
-/** The keys that differ, with their old and new values. */
-export function Values({ keys }: { keys: KeyChange[] }) {
-  const [shown, more] = usePortion(keys);
+/** An old and a new value. An absent side means that the key was added or removed. */
+export function ValueChange({ before, after }: Omit<KeyChange, "key">) {
   return (
-    <ul class="values">
-      {shown.map((each) => (
-        <li key={each.key}>
-          <code>{each.key}</code>{" "}
-          {each.before === undefined ? <small>{t.isNew}</small> : <del>{each.before || t.emptyValue}</del>}{" "}
-          {each.after === undefined ? <small>{t.isGone}</small> : <ins>{each.after || t.emptyValue}</ins>}
-        </li>
-      ))}
-      {more && <li>{more}</li>}
-    </ul>
+    <span class="value-change">
+      {before !== undefined && <del>{displayValue(before) || t.emptyValue}</del>}
+      {before !== undefined && after !== undefined && " "}
+      {after !== undefined && <ins>{displayValue(after) || t.emptyValue}</ins>}
+    </span>
+  );
+}
+
+/** The changed keys, with their old and new values. */
+export function Values({ keys }: { keys: KeyChange[] }) {
+  if (keys.length === 0) return null;
+  const describe = ({ before, after }: KeyChange) => {
+    if (before === undefined) return t.keyAdded;
+    if (after === undefined) return t.keyRemoved;
+    return displayText(after).includes(MASK) && t.secretChanged;
+  };
+  return (
+    <div class="values">
+      <Table
+        rows={keys}
+        columns={[
+          { cell: ({ key }) => <code>{key}</code> },
+          { cell: ({ before, after }) => <ValueChange before={before} after={after} /> },
+          { kind: "narrow soft", cell: describe },
+        ]}
+      />
+    </div>
   );
 }

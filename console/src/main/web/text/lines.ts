@@ -12,11 +12,11 @@ export interface Hunk {
 const EDITS_MAX = 1_000;
 
 export function lines(text: string): string[] {
-  return text.split("\n");
+  return text.split(/\r\n?|\n/);
 }
 
 /** What differs between two texts, line by line, by Myers' algorithm. */
-export function compare(before: string[], after: string[]): Hunk[] {
+export function compare(before: string[], after: string[], editsMax = EDITS_MAX): Hunk[] {
   let start = 0;
   while (start < before.length && start < after.length && before[start] === after[start]) start++;
   let end = 0;
@@ -30,7 +30,7 @@ export function compare(before: string[], after: string[]): Hunk[] {
   const now = after.slice(start, after.length - end);
   if (old.length === 0 && now.length === 0) return [];
   const whole = [{ oldFrom: 0, oldTo: old.length, newFrom: 0, newTo: now.length }];
-  const found = old.length === 0 || now.length === 0 ? whole : (shortest(old, now) ?? whole);
+  const found = old.length === 0 || now.length === 0 ? whole : (shortest(old, now, editsMax) ?? whole);
   return found.map((each) => ({
     oldFrom: each.oldFrom + start,
     oldTo: each.oldTo + start,
@@ -40,8 +40,8 @@ export function compare(before: string[], after: string[]): Hunk[] {
 }
 
 /** Undefined when it takes too many edits to be worth the time. */
-function shortest(old: string[], now: string[]): Hunk[] | undefined {
-  const most = Math.min(EDITS_MAX, old.length + now.length);
+function shortest(old: string[], now: string[], editsMax: number): Hunk[] | undefined {
+  const most = Math.min(editsMax, old.length + now.length);
   // How far the old text is used up on each diagonal, counted from the middle.
   const furthest = new Int32Array(2 * most + 3);
   const middle = most + 1;
@@ -93,8 +93,8 @@ function retrace(trail: Int32Array[], middle: number, oldEnd: number, newEnd: nu
 /** Two texts as one list of lines: equal, removed and added ones. */
 export function differenceOf(before: string, after: string): Difference {
   // The end of the last line begins no other one, unless just that is different.
-  const whole = [before, after].every((text) => text === "" || text.endsWith("\n"));
-  const split = (text: string) => (text === "" ? [] : lines(whole ? text.slice(0, -1) : text));
+  const whole = [before, after].every((text) => text === "" || /[\r\n]$/.test(text));
+  const split = (text: string) => (text === "" ? [] : lines(text).slice(0, whole ? -1 : undefined));
   const old = split(before);
   const now = split(after);
   const shown: Difference["lines"] = [];
@@ -111,21 +111,4 @@ export function differenceOf(before: string, after: string): Difference {
   }
   equal(old.length, shift);
   return { lines: shown, keys: [] };
-}
-
-/** Brings what others changed into a text that was made from the same base; undefined where both changed the same lines. */
-export function merge(base: string, mine: string, theirs: string): string | undefined {
-  const start = lines(base);
-  const own = compare(start, lines(mine));
-  const other = compare(start, lines(theirs));
-  const touches = own.some((a) => other.some((b) => a.oldFrom <= b.oldTo && b.oldFrom <= a.oldTo));
-  if (touches) return mine === theirs ? mine : undefined;
-  const merged = [...start];
-  const edits = [
-    ...own.map((each) => ({ ...each, text: lines(mine) })),
-    ...other.map((each) => ({ ...each, text: lines(theirs) })),
-  ].sort((a, b) => b.oldFrom - a.oldFrom);
-  for (const each of edits)
-    merged.splice(each.oldFrom, each.oldTo - each.oldFrom, ...each.text.slice(each.newFrom, each.newTo));
-  return merged.join("\n");
 }

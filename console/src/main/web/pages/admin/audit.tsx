@@ -1,84 +1,85 @@
-import { useState } from "preact/hooks";
 import { api } from "../../api/http";
 import { useLive } from "../../api/live";
-import { Field, moment } from "../../parts/form";
-import { setQuery } from "../../parts/here";
-import { Shown } from "../../parts/shown";
-import { Time } from "../../parts/time";
+import type { AuditRecord } from "../../api/types";
+import { at, setQuery } from "../../parts/here";
+import { Card } from "../../ui/card";
+import { Field } from "../../ui/fields";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Pager, Table } from "../../ui/table";
+import { Time, parseLocalTime } from "../../ui/time";
 import { t } from "../../words/words";
 
-interface Record {
-  number: number;
-  time: string;
-  who: string;
-  action: string;
-  target: string;
-  detail: string;
-}
-
-const FILTERS = ["who", "target", "from", "to"] as const;
-
-/** Who did what, newest first, by person, place and time. */
-export function Audit({ query }: { query: URLSearchParams }) {
-  const [before, setBefore] = useState<number>();
-  const filter = Object.fromEntries(FILTERS.map((each) => [each, query.get(each) ?? ""]));
-  const { who, target, from, to } = filter;
-  const found = useLive<{ records: Record[]; before?: number }>(
+export function AuditPage({ query }: { query: URLSearchParams }) {
+  const { who, target, from = "", to = "", before } = Object.fromEntries(query);
+  const page = useLive<{ records: AuditRecord[]; before?: number }>(
     api`audit`,
-    { who, target, from: moment(from), to: moment(to), limit: 100, before },
+    { who, target, from: parseLocalTime(from), to: parseLocalTime(to), limit: 100, before },
     15,
   );
-  return (
-    <>
-      <form
-        class="form"
-        onChange={(event) => {
-          const fields = new FormData(event.currentTarget);
-          setBefore(undefined);
-          setQuery(Object.fromEntries(FILTERS.map((each) => [each, String(fields.get(each))])));
-        }}
-        onSubmit={(event) => event.preventDefault()}
-      >
-        <Field name="who" label={t.by} value={who ?? ""} />
-        <Field name="target" label={t.target} value={target ?? ""} />
-        <Field name="from" type="datetime-local" label={t.freezeFrom} value={from ?? ""} />
-        <Field name="to" type="datetime-local" label={t.freezeTo} value={to ?? ""} />
-      </form>
-      <Shown of={found}>
-        {({ records, before: older }) => (
-          <>
-            {records.length === 0 && <p class="empty">{t.nothingThen}</p>}
-            <div class="scrolls">
-              <table>
-                <tbody>
-                  {records.map((each) => (
-                    <tr key={each.number}>
-                      <td>
-                        <Time at={each.time} />
-                      </td>
-                      <td>{each.who}</td>
-                      <td>{each.action}</td>
-                      <td class="wide">
-                        {each.target} <small>{each.detail}</small>
-                      </td>
-                    </tr>
-                  ))}
-                </tbody>
-              </table>
-            </div>
-            {before && (
-              <button type="button" onClick={() => setBefore(undefined)}>
-                {t.newest}
-              </button>
-            )}{" "}
-            {older && (
-              <button type="button" onClick={() => setBefore(older)}>
-                {t.older}
-              </button>
-            )}
-          </>
-        )}
-      </Shown>
-    </>
+  const filter = (name: string, label: string, type = "text") => (
+    <Field
+      label={label}
+      type={type}
+      initial={query.get(name) ?? ""}
+      onChange={(event) => setQuery({ [name]: event.currentTarget.value, before: undefined })}
+    />
   );
+  return (
+    <Page title={t.audit}>
+      <div class="fields">
+        {filter("who", t.author)}
+        {filter("target", t.target)}
+        {filter("from", t.startTime, "datetime-local")}
+        {filter("to", t.endTime, "datetime-local")}
+      </div>
+      <Card>
+        <Shown of={page}>
+          {({ records, before: older }) => (
+            <>
+              <Table
+                rows={records}
+                empty={t.nothingThen}
+                columns={[
+                  { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
+                  { title: t.author, cell: (record) => record.who },
+                  { title: t.action, kind: "narrow", cell: ({ action }) => action },
+                  {
+                    title: t.target,
+                    kind: "text",
+                    cell: (record) => {
+                      const href = findPage(record);
+                      return (
+                        <>
+                          {href ? <a href={href}>{record.target}</a> : record.target}
+                          <small class="block">{record.detail}</small>
+                        </>
+                      );
+                    },
+                  },
+                ]}
+              />
+              <Pager
+                current={before}
+                next={older?.toString()}
+                onChange={(next) => setQuery({ before: next }, "push")}
+              />
+            </>
+          )}
+        </Shown>
+      </Card>
+    </Page>
+  );
+}
+
+function findPage({ action, target }: AuditRecord): string | undefined {
+  const [environment = "", name = "", cluster, ...file] = target.split("/");
+  if (/^rollout \d+$/.test(name)) return at.rollout(environment, Number(name.split(" ")[1]));
+  if (action.startsWith("change.") && name && !cluster) return at.change(environment, name);
+  if (/^(file|gray|rollout|secret)\./.test(action) && cluster && file.length > 0)
+    return at.file(
+      { environment, application: name, cluster, file: file.join("/").split(" ")[0]! },
+      { tab: "releases" },
+    );
+  return undefined;
 }

@@ -1,67 +1,76 @@
-import { api, call } from "../../api/http";
-import { useLive } from "../../api/live";
-import { Actions } from "../../parts/actions";
-import { Field, Form } from "../../parts/form";
-import { Shown } from "../../parts/shown";
+import { useState } from "preact/hooks";
+import { api, invalidInput, read } from "../../api/http";
+import { mutate, useLive, type Live } from "../../api/live";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
+import { Field } from "../../ui/fields";
+import { FormValues } from "../../ui/form";
+import { Shown } from "../../ui/shown";
+import { Table } from "../../ui/table";
+import { showToast } from "../../ui/toast";
 import { t } from "../../words/words";
-import { parseGrants, written, type Grant } from "./grants";
+import { BLANK_GRANT, GrantFields, GrantList, type Permissions } from "./grants";
 
-interface Group {
+interface Group extends Permissions {
   name: string;
-  grants: Grant[];
 }
 
-/** What the tokens of each group may do; a change holds for all of them at once. */
+export function useGroups(): Live<{ groups: Group[] }> {
+  return useLive(api`groups`, {}, 60);
+}
+
 export function Groups() {
-  const groups = useLive<{ groups: Group[] }>(api`groups`, {}, 60);
-  const save = async (name: string, grants: string) => {
-    await call("PUT", api`groups/${name.trim()}`, { body: { grants: parseGrants(grants) } });
-    groups.refresh();
-  };
+  const remove = ({ name }: Group) =>
+    confirmAction({
+      action: t.removeNamed(name),
+      effect: t.removeGroupEffect,
+      run: () => mutate("DELETE", api`groups/${name}`),
+    });
   return (
-    <Shown of={groups}>
-      {({ groups: all }) => (
-        <>
-          <p class="soft">{t.groupsMean}</p>
-          {all.map(({ name, grants }) => (
-            <section key={name}>
-              <h2>{name}</h2>
-              <Form act={t.save} save={({ grants: now }) => save(name, now!)}>
-                <Grants value={grants.map(written).join("\n")} />
-              </Form>
-              <Actions
-                done={groups.refresh}
-                actions={[{ name: t.remove, path: api`groups/${name}`, method: "DELETE" }]}
-              />
-            </section>
-          ))}
-          <section>
-            <h2>{t.newGroup}</h2>
-            <Form act={t.save} save={({ name, grants }) => save(name!, grants!)}>
-              <Field name="name" label={t.name} />
-              <Grants value="" />
-            </Form>
-          </section>
-        </>
-      )}
-    </Shown>
+    <Card
+      extra={<small>{t.groupsHelp}</small>}
+      actions={<Button icon="add" kind="primary" label={t.newGroup} onClick={() => openDialog(<GroupDialog />)} />}
+    >
+      <Shown of={useGroups()}>
+        {({ groups }) => (
+          <Table
+            rows={groups}
+            rowKey={({ name }) => name}
+            empty={t.noGroups}
+            columns={[
+              { title: t.name, cell: ({ name }) => <strong>{name}</strong> },
+              { title: t.permissions, cell: (group) => <GrantList {...group} /> },
+              {
+                kind: "actions",
+                cell: (group) => (
+                  <>
+                    <Button label={t.edit} onClick={() => openDialog(<GroupDialog group={group} />)} />
+                    <Button kind="danger" label={t.remove} onClick={() => remove(group)} />
+                  </>
+                ),
+              },
+            ]}
+          />
+        )}
+      </Shown>
+    </Card>
   );
 }
 
-/** A field for grants, one a line. */
-export function Grants({ value }: { value: string }) {
+function GroupDialog({ group }: { group?: Group }) {
+  const [grants, setGrants] = useState(group?.grants ?? [BLANK_GRANT]);
+  const save = async (values: FormValues) => {
+    const name = values.text("name");
+    const stored = (await read<{ groups: Group[] }>(api`groups`)).groups.find((other) => other.name === name);
+    if (stored && !group) throw invalidInput(t.alreadyExists(name));
+    await mutate("PUT", api`groups/${name}`, { body: { grants, keys: stored?.keys } });
+    showToast(t.saved);
+  };
   return (
-    <label class="long">
-      {t.mayDo}
-      <textarea
-        name="grants"
-        class="code"
-        rows={Math.max(2, value.split("\n").length)}
-        placeholder="prod/orders/*: edit, release"
-        defaultValue={value}
-        spellcheck={false}
-      />
-      <small>{t.grantsHelp}</small>
-    </label>
+    <FormDialog large title={group?.name ?? t.newGroup} action={t.save} onSubmit={save}>
+      <Field name="name" required label={t.name} initial={group?.name} readOnly={group !== undefined} />
+      <GrantFields grants={grants} onChange={setGrants} />
+    </FormDialog>
   );
 }

@@ -1,117 +1,104 @@
 import { useState } from "preact/hooks";
-import { api, call, type Problem } from "../../api/http";
-import { useLive } from "../../api/live";
-import { Field, Form } from "../../parts/form";
-import { Shown, Trouble } from "../../parts/shown";
-import { Time } from "../../parts/time";
-import { t } from "../../words/words";
-import { parseGrants, written, type Grant } from "./grants";
-import { Grants } from "./groups";
+import { api } from "../../api/http";
+import { mutate, useLive } from "../../api/live";
+import type { Token } from "../../api/types";
+import { Button } from "../../ui/button";
+import { Card, Snippet } from "../../ui/card";
+import { Dialog, FormDialog, confirmAction, openDialog } from "../../ui/dialog";
+import { Checkbox, Field, Filter, Select, matchesFilter } from "../../ui/fields";
+import { FormValues } from "../../ui/form";
+import { Shown } from "../../ui/shown";
+import { Table } from "../../ui/table";
+import { Time } from "../../ui/time";
+import { t, translate } from "../../words/words";
+import { BLANK_GRANT, GrantFields, GrantList } from "./grants";
+import { useGroups } from "./groups";
 
 const DAY_SECONDS = 86_400;
-const ROLES = ["reader", "publisher", "admin", "scoped", "monitor"];
 
-interface Token {
-  id: string;
-  name: string;
-  role: string;
-  created: string;
-  expires?: string;
-  grants?: Grant[];
-  groups?: string[];
-}
-
-/** Every token, and how to make one; its text is shown once. */
 export function Tokens() {
-  const tokens = useLive<{ tokens: Token[] }>(api`tokens`, {}, 15);
-  const [made, setMade] = useState<string>();
-  const [problem, setProblem] = useState<Problem>();
-  const [role, setRole] = useState(ROLES[0]!);
-  const create = async ({ name, days, grants, groups }: Record<string, string>) => {
-    const validSeconds = Number(days) > 0 ? Number(days) * DAY_SECONDS : undefined;
-    const created = await call<{ token: string }>("POST", api`tokens`, {
-      body: {
-        name,
-        role,
-        validSeconds,
-        ...(role === "scoped" && { grants: parseGrants(grants!), groups: groups!.split(/[\s,]+/).filter(Boolean) }),
-      },
-    });
-    setMade(created.token);
-    tokens.refresh();
-  };
-  const revoke = async (id: string) => {
-    try {
-      await call("DELETE", api`tokens/${id}`);
-    } catch (failure) {
-      setProblem(failure as Problem);
-    }
-    tokens.refresh();
-  };
+  const [filter, setFilter] = useState("");
+  const revoke = ({ id, name }: Token) =>
+    confirmAction({ action: t.revoke, effect: t.revokeEffect(name), run: () => mutate("DELETE", api`tokens/${id}`) });
   return (
-    <>
-      {made && (
-        <div class="note">
-          <p>
-            {t.tokenOnce}
-            <br />
-            <code>{made}</code>
-          </p>
-        </div>
-      )}
-      {problem && <Trouble problem={problem} />}
-      <Shown of={tokens}>
-        {({ tokens: all }) => (
-          <>
-            <Form act={t.makeToken} save={create}>
-              <Field name="name" label={t.name} help={t.tokenNameHelp} />
-              <label>
-                {t.role}
-                <select name="role" onChange={(event) => setRole(event.currentTarget.value)}>
-                  {ROLES.map((each) => (
-                    <option key={each}>{each}</option>
-                  ))}
-                </select>
-              </label>
-              <Field name="days" label={t.validDays} type="number" help={t.validDaysHelp} />
-              {role === "scoped" && (
-                <>
-                  <Field name="groups" label={t.groups} help={t.groupsHelp} />
-                  <Grants value="" />
-                </>
-              )}
-            </Form>
-            <div class="scrolls">
-              <table>
-                <thead>
-                  <tr>
-                    <th>{t.name}</th>
-                    <th>{t.role}</th>
-                    <th>{t.mayDo}</th>
-                    <th>{t.until}</th>
-                    <td />
-                  </tr>
-                </thead>
-                <tbody>
-                  {all.map((each) => (
-                    <tr key={each.id}>
-                      <td>{each.name}</td>
-                      <td>{each.role}</td>
-                      <td class="wide">{[...(each.groups ?? []), ...(each.grants ?? []).map(written)].join("; ")}</td>
-                      <td>{each.expires && <Time at={each.expires} />}</td>
-                      <td class="actions">
-                        <button type="button" class="plain" onClick={() => void revoke(each.id)}>
-                          {t.revoke}
-                        </button>
-                      </td>
-                    </tr>
-                  ))}
-                </tbody>
-              </table>
-            </div>
-          </>
+    <Card
+      extra={<Filter label={t.filter} value={filter} onChange={setFilter} />}
+      actions={<Button icon="add" kind="primary" label={t.createToken} onClick={() => openDialog(<TokenDialog />)} />}
+    >
+      <Shown of={useLive<{ tokens: Token[] }>(api`tokens`, {}, 15)}>
+        {({ tokens }) => (
+          <Table
+            rows={tokens.filter(({ name }) => matchesFilter(filter, name))}
+            rowKey={({ id }) => id}
+            empty={t.noHits(filter)}
+            columns={[
+              { title: t.name, kind: "text", cell: ({ name }) => <strong>{name}</strong> },
+              { title: t.role, cell: ({ role }) => translate(t.tokenRoles, role) },
+              {
+                title: t.permissions,
+                cell: (token) => (
+                  <>
+                    {token.groups?.map((group) => (
+                      <span class="count">{group}</span>
+                    ))}
+                    <GrantList {...token} />
+                  </>
+                ),
+              },
+              { title: t.expires, kind: "soft", cell: ({ expires }) => (expires ? <Time at={expires} /> : t.never) },
+              {
+                kind: "actions",
+                cell: (token) => <Button kind="danger" label={t.revoke} onClick={() => revoke(token)} />,
+              },
+            ]}
+          />
         )}
       </Shown>
-    </>
+    </Card>
+  );
+}
+
+function TokenDialog() {
+  const [role, setRole] = useState("scoped");
+  const [grants, setGrants] = useState([BLANK_GRANT]);
+  const groups = useGroups().value?.groups ?? [];
+  const create = async (values: FormValues) => {
+    const body = {
+      name: values.text("name"),
+      role,
+      validSeconds: values.number("days") * DAY_SECONDS || undefined,
+      ...(role === "scoped" && { grants, groups: values.all("groups") }),
+    };
+    showOnce(t.token, (await mutate<{ token: string }>("POST", api`tokens`, { body })).token);
+  };
+  return (
+    <FormDialog large title={t.createToken} action={t.createToken} onSubmit={create}>
+      <div class="fields">
+        <Field name="name" required label={t.name} help={t.tokenNameHelp} />
+        <Select<string> label={t.role} value={role} onChange={setRole} options={t.tokenRoles} />
+        <Field name="days" type="number" min={1} label={t.expiresInDays} help={t.expiryHelp} />
+      </div>
+      {role === "scoped" && groups.length > 0 && (
+        <fieldset>
+          <legend>{t.groups}</legend>
+          {groups.map(({ name }) => (
+            <Checkbox key={name} name="groups" value={name}>
+              {name}
+            </Checkbox>
+          ))}
+        </fieldset>
+      )}
+      {role === "scoped" && <GrantFields grants={grants} onChange={setGrants} />}
+    </FormDialog>
+  );
+}
+
+/** Shows a secret that the server returns only once. */
+export function showOnce(title: string, secret: string): void {
+  openDialog(
+    <Dialog title={title}>
+      <p>{t.copyNow}</p>
+      <Snippet text={secret} />
+    </Dialog>,
   );
 }

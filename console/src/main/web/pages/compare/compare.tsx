@@ -1,169 +1,205 @@
 import { useState } from "preact/hooks";
 import { useEnvironments } from "../../api/estate";
-import { useReading } from "../../api/live";
-import type { FileView, KeyChange } from "../../api/types";
-import { at, go, setQuery } from "../../parts/here";
-import { Page } from "../../parts/page";
-import { usePortion } from "../../parts/portion";
-import { Shown } from "../../parts/shown";
-import { valueOf, withValue } from "../../text/keys";
+import { fileLabel, locate, readVersion } from "../../api/files";
+import { api, call, invalidInput } from "../../api/http";
+import { useLive } from "../../api/live";
+import { checkPermission } from "../../api/rights";
+import type { Coordinate } from "../../api/types";
+import { DifferenceView } from "../../parts/difference";
+import { EnvironmentName, useEnvironmentNames } from "../../parts/environment";
+import { at, setQuery } from "../../parts/here";
+import { ReleaseDialog } from "../../release/release-dialog";
+import { fromContentBody, type ContentBody } from "../../text/content";
+import { displayValue } from "../../text/marks";
+import { Button } from "../../ui/button";
+import { Card, Empty } from "../../ui/card";
+import { openDialog } from "../../ui/dialog";
+import { Checkbox, Select, toggleItem } from "../../ui/fields";
+import { Page } from "../../ui/page";
+import { usePortion } from "../../ui/portion";
+import { Shown } from "../../ui/shown";
+import { Table } from "../../ui/table";
 import { t } from "../../words/words";
-import { keepDraft } from "../file/draft";
-import { filesOf, nameOf, parseSide, type Side } from "./side";
 
-/** Two files or applications side by side: only keys that differ. Ticked ones become an edit of the right side. */
-export function ComparePage({ query }: { query: URLSearchParams }) {
-  const left = parseSide(query.get("left") ?? "");
-  const right = parseSide(query.get("right") ?? "");
-  const found = useReading(
-    left && right && `${nameOf(left)} ${nameOf(right)}`,
-    (signal) => Promise.all([filesOf(left!, signal), filesOf(right!, signal)]),
-    15,
+interface ComparedKey {
+  key: string;
+  profile: string;
+  status: string;
+  source?: string;
+  target?: string;
+  environmentSpecific: boolean;
+}
+
+interface ComparedFile extends Omit<Coordinate, "environment"> {
+  status: string;
+  environmentSpecific: boolean;
+  keys: ComparedKey[];
+  lines: string[];
+}
+
+interface Promotion {
+  files: (ContentBody & { targetRelease: number; changed: boolean; skipped: ComparedKey[] })[];
+}
+
+/** Returns the environments to compare with, starting with the one that usually precedes `env`. */
+function useSources(env: string, application: string | undefined): string[] {
+  const names = useEnvironmentNames();
+  const environments = useEnvironments();
+  const position = names.includes(env) ? names.indexOf(env) : names.length;
+  return [...names.slice(0, position).reverse(), ...names.slice(position + 1)].filter(
+    (name) =>
+      !application || environments.some((other) => other.name === name && other.applications.includes(application)),
+  );
+}
+
+export function CompareButton({ env, scope }: { env: string; scope: Partial<Coordinate> }) {
+  const [from] = useSources(env, scope.application);
+  return from ? <Button icon="compare" label={t.compareWith(from)} href={at.compare(env, { from, ...scope })} /> : null;
+}
+
+/** The keys that differ between another environment and this one. The server copies the selected ones. */
+export function ComparePage({ env, query }: { env: string; query: URLSearchParams }) {
+  const { application, cluster, file } = Object.fromEntries(query);
+  const sources = useSources(env, undefined);
+  const from = query.get("from") ?? sources[0] ?? "";
+  const applications = [
+    ...new Set(
+      useEnvironments()
+        .filter(({ name }) => name === env || name === from)
+        .flatMap((environment) => environment.applications),
+    ),
+  ].sort();
+  const comparison = useLive<{ files: ComparedFile[] }>(
+    from ? api`envs/${env}/compare` : undefined,
+    { from, application, cluster, file },
+    30,
+  );
+  const [shown, more] = usePortion(comparison.value?.files ?? [], 20);
+  if (!from)
+    return (
+      <Page title={t.compare}>
+        <Card>
+          <Empty text={t.needsSecondEnvironment} />
+        </Card>
+      </Page>
+    );
+  const selectors = (
+    <>
+      <Select<string>
+        compact
+        label={t.application}
+        options={{ "": t.allApplications, ...Object.fromEntries(applications.map((name) => [name, name])) }}
+        value={application ?? ""}
+        onChange={(next) => setQuery({ application: next, file: undefined, cluster: undefined })}
+      />
+      <Select compact label={t.source} options={sources} value={from} onChange={(next) => setQuery({ from: next })} />→
+      <EnvironmentName name={env} />
+    </>
   );
   return (
-    <Page crumbs={[{ name: t.compare }]}>
-      <div class="choices">
-        <Choose side={left} name="left" label={t.from} />
-        <Choose side={right} name="right" label={t.to} />
-      </div>
-      {left && right ? (
-        <Shown of={found}>{([from, to]) => <Files left={left} right={right} from={from} to={to} />}</Shown>
-      ) : (
-        <p class="empty">{t.chooseSides}</p>
-      )}
+    <Page title={t.compare} status={file && <span class="count">{file}</span>} actions={selectors}>
+      <Shown of={comparison}>
+        {() =>
+          shown.length === 0 ? (
+            <Card>
+              <Empty text={t.noDifferences} />
+            </Card>
+          ) : (
+            shown.map((compared) => (
+              <FileComparison key={`${from} ${fileLabel(compared)}`} env={env} from={from} compared={compared} />
+            ))
+          )
+        }
+      </Shown>
+      {more}
     </Page>
   );
 }
 
-function Choose({ side, name, label }: { side: Side | undefined; name: string; label: string }) {
-  const applications = useEnvironments().flatMap((env) => env.applications.map((app) => `${env.name}/${app}`));
-  const chosen = side ? `${side.environment}/${side.application}` : "";
-  return (
-    <label>
-      {label}
-      <select
-        value={chosen}
-        onChange={(event) => setQuery({ [name]: [event.currentTarget.value, side?.file].filter(Boolean).join("/") })}
-      >
-        <option value="">…</option>
-        {applications.map((each) => (
-          <option key={each}>{each}</option>
-        ))}
-      </select>
-      {side?.file && <code>{side.file}</code>}
-    </label>
-  );
-}
-
-interface FilesProps {
-  left: Side;
-  right: Side;
-  from: Map<string, FileView>;
-  to: Map<string, FileView>;
-}
-
-function Files({ left, right, from, to }: FilesProps) {
-  const names = [...new Set([...from.keys(), ...to.keys()])].sort();
-  const differing = names.filter((name) => from.get(name)?.text !== to.get(name)?.text);
-  if (differing.length === 0) return <p class="empty">{t.equal}</p>;
-  return (
-    <>
-      {differing.map((name) => (
-        <Keys
-          key={`${nameOf(left)} ${nameOf(right)} ${name}`}
-          name={name}
-          left={left}
-          right={right}
-          from={from.get(name)}
-          to={to.get(name)}
-        />
-      ))}
-    </>
-  );
-}
-
-interface KeysProps {
-  name: string;
-  left: Side;
-  right: Side;
-  from: FileView | undefined;
-  to: FileView | undefined;
-}
-
-function Keys({ name, left, right, from, to }: KeysProps) {
+function FileComparison({ env, from, compared }: { env: string; from: string; compared: ComparedFile }) {
   const [ticked, setTicked] = useState<string[]>([]);
-  const secrets = [...(from?.secretKeys ?? []), ...(to?.secretKeys ?? [])];
-  const keys = differences(to?.keys, from?.keys, secrets);
-  const [shown, more] = usePortion(keys);
-  const file = { environment: right.environment, application: right.application, cluster: "default", file: name };
-  const edit = () => {
-    let text = to?.text ?? "";
-    for (const key of ticked) {
-      const place = valueOf(from!.text, key, true);
-      const written = place ? from!.text.slice(place.from, place.to) : JSON.stringify(from!.keys![key]);
-      text = withValue(text, name, key, written) ?? text;
-    }
-    keepDraft(file, { text, base: to ?? { release: 0, text: "" } });
-    go(at.file(file));
+  const file = locate(env, compared);
+  const copy = async () => {
+    const body = {
+      from,
+      application: file.application,
+      cluster: file.cluster,
+      file: file.file,
+      keys: ticked.length > 0 ? ticked : undefined,
+      mode: "dry-run",
+    };
+    const [planned] = (await call<Promotion>("POST", api`envs/${env}/promote`, { body })).files;
+    const skipped = planned?.skipped.length ? t.notCopied(planned.skipped.map(({ key }) => key).join(", ")) : undefined;
+    if (!planned?.changed) throw invalidInput(skipped ?? t.noDifferences);
+    const draft = { file, base: await readVersion(file, planned.targetRelease), content: fromContentBody(planned) };
+    openDialog(<ReleaseDialog drafts={[draft]} warning={skipped} note={t.promotedFrom(from)} />);
   };
+  const copyable = compared.status !== "target-only" && !compared.environmentSpecific;
+  const label = ticked.length > 0 ? t.copyKeys(ticked.length, env) : t.copyAll(env);
+  const remark = ({ status, environmentSpecific }: ComparedKey | ComparedFile) => {
+    if (environmentSpecific) return t.environmentSpecific;
+    if (status === "not-compared") return t.secretNotCompared;
+    return status !== "different" && t.onlyIn(status === "source-only" ? from : env);
+  };
+  const show = (value: string | undefined) =>
+    value === undefined ? <small>{t.notSet}</small> : <code>{displayValue(value) || t.emptyValue}</code>;
   return (
-    <section>
-      <h2>
-        <a href={at.file(file)}>{name}</a>
-      </h2>
-      {keys.length === 0 && <p class="soft">{t.onlyText}</p>}
-      {keys.length > 0 && (
-        <div class="scrolls">
-          <table>
-            <thead>
-              <tr>
-                <th>{t.key}</th>
-                <th>{left.environment}</th>
-                <th>{right.environment}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {shown.map(({ key, before, after }) => (
-                <tr key={key}>
-                  <td>
-                    <label class="tick">
-                      <input
-                        type="checkbox"
-                        checked={ticked.includes(key)}
-                        disabled={after === undefined || secrets.includes(key)}
-                        onChange={() =>
-                          setTicked(ticked.includes(key) ? ticked.filter((each) => each !== key) : [...ticked, key])
-                        }
-                      />
-                      <code>{key}</code> {secrets.includes(key) && <small>{t.secretNotCompared}</small>}
-                    </label>
-                  </td>
-                  <td class="code">{after ?? <small>{t.missing}</small>}</td>
-                  <td class="code wide">{before ?? <small>{t.missing}</small>}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+    <Card
+      title={
+        <a class="quiet" href={at.file(file)}>
+          {fileLabel(file)}
+        </a>
+      }
+      extra={<small>{remark(compared)}</small>}
+      actions={
+        copyable && (
+          <Button
+            kind={ticked.length > 0 ? "primary" : undefined}
+            label={label}
+            blocked={checkPermission(file, "edit")}
+            onClick={copy}
+          />
+        )
+      }
+    >
+      <div class="keys">
+        <Table
+          rows={compared.keys}
+          rowKey={({ profile, key }) => `${profile} ${key}`}
+          columns={[
+            {
+              title: t.key,
+              cell: (row) => (
+                <>
+                  <Checkbox
+                    checked={ticked.includes(row.key)}
+                    disabled={!copyable || row.environmentSpecific || row.status === "not-compared"}
+                    onChange={() => setTicked(toggleItem(ticked, row.key))}
+                  >
+                    <code>{row.key}</code>
+                  </Checkbox>
+                  <small>
+                    {row.profile} {remark(row)}
+                  </small>
+                </>
+              ),
+            },
+            { title: from, cell: ({ source }) => show(source) },
+            { title: env, cell: ({ target }) => show(target) },
+          ]}
+        />
+      </div>
+      {compared.lines.length > 0 && (
+        <DifferenceView
+          of={{
+            keys: [],
+            lines: compared.lines.map((line) => ({
+              kind: line.startsWith("-") ? "removed" : "added",
+              text: line.slice(1),
+            })),
+          }}
+        />
       )}
-      {more && <p>{more}</p>}
-      {ticked.length > 0 && (
-        <button type="button" class="main" onClick={edit}>
-          {t.takeKeys(ticked.length, right.environment)}
-        </button>
-      )}
-    </section>
+    </Card>
   );
-}
-
-/** The keys whose values differ, by name. Secrets are listed too, because their masks are always equal. */
-function differences(
-  before: Record<string, string> = {},
-  after: Record<string, string> = {},
-  secrets: string[] = [],
-): KeyChange[] {
-  return [...new Set([...Object.keys(before), ...Object.keys(after)])]
-    .filter((key) => before[key] !== after[key] || secrets.includes(key))
-    .sort()
-    .map((key) => ({ key, before: before[key], after: after[key] }));
 }

@@ -1,89 +1,138 @@
-import { useEnvironments } from "../../api/estate";
-import { api, Problem } from "../../api/http";
+import { filePath, useCurrentVersion, type Version } from "../../api/files";
 import { useLive } from "../../api/live";
-import type { Coordinate, FileView, InstancePage } from "../../api/types";
-import { at as addresses } from "../../parts/here";
-import { InForce, Instances, useCounts } from "../../parts/instances";
-import { Page, Tabs } from "../../parts/page";
-import { Shown, Trouble } from "../../parts/shown";
-import { Ago } from "../../parts/time";
+import { checkPermission } from "../../api/rights";
+import type { CanaryRule, Coordinate, ListedFile } from "../../api/types";
+import { FreezeNotice } from "../../parts/environment";
+import { FileTable, applicationCrumbs, useFiles } from "../../parts/files";
+import { at } from "../../parts/here";
+import { Delivery, Instances, useCounts } from "../../parts/instances";
+import { NewFileDialog } from "../../parts/new-file";
+import { useRolloutOf } from "../../parts/rollouts";
+import { downloadContent, pickFiles, readUpload } from "../../parts/transfer";
+import { openDrafts } from "../../release/drafts";
+import { RollbackDialog } from "../../release/rollback-dialog";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { openDialog } from "../../ui/dialog";
+import { Menu } from "../../ui/menu";
+import { Page, Tabs } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Notice, Pill } from "../../ui/status";
 import { t } from "../../words/words";
-import { Edit } from "./edit";
-import { Gray } from "./gray";
-import { Releases } from "./releases";
-import { Settings } from "./settings";
+import { CompareButton } from "../compare/compare";
+import { CanaryRules } from "./canary";
+import { FileContent } from "./content";
+import { FileHistory } from "./history";
+import { FileSettingsForm } from "./settings";
 
-/** A file: its text to be changed, its releases, and who has which. */
-export function FilePage({ at, query }: { at: Coordinate; query: URLSearchParams }) {
-  const { environment: env, application: app, cluster, file } = at;
-  const tab = query.get("tab") ?? "edit";
-  // Only the editor needs the text.
-  const brief = tab === "edit" ? undefined : "true";
-  const view = useLive<FileView>(api`envs/${env}/apps/${app}/files/${file}`, { cluster, brief, secrets: "mask" });
-  const users = useCounts(env, app, at).value;
-  const isNew = view.value === undefined && view.problem?.code === "NOT_FOUND";
+/** A file: its content, history, instances, canary rules, overlays and settings. */
+export function FilePage({ file, query }: { file: Coordinate; query: URLSearchParams }) {
+  const { environment: env, application: app, cluster } = file;
+  const tab = query.get("tab") ?? "content";
+  const current = useCurrentVersion(file);
+  const release = current.value?.release ?? 0;
+  const instances = useCounts(env, app, file).value;
+  const canary = useLive<{ rules: CanaryRule[] }>(release ? `${filePath(file)}/gray` : undefined, { cluster });
+  const rules = canary.value?.rules ?? [];
+  const overlays = useFiles(env, app).value?.files.filter((other) => other.file === file.file) ?? [];
+  const rollout = useRolloutOf([file]);
   const tabs = [
-    { id: "edit", name: t.text },
-    { id: "releases", name: t.releases },
-    { id: "instances", name: `${t.instances} ${users?.count.toLocaleString() ?? ""}` },
-    { id: "gray", name: t.grayRules },
+    { id: "content", name: t.content },
+    { id: "releases", name: t.history },
+    { id: "instances", name: t.instances, count: instances?.count },
+    { id: "gray", name: t.canaryRules, count: rules.length },
+    { id: "overlays", name: t.overlays, count: overlays.filter((other) => other.cluster !== "default").length },
     { id: "settings", name: t.settings },
-  ];
-  const crumbs = [
-    { name: env, to: addresses.environment(env) },
-    { name: app, to: addresses.application(env, app) },
-    { name: cluster === "default" ? file : `${cluster} / ${file}` },
   ];
   return (
     <Page
-      crumbs={crumbs}
-      fills={tab === "edit"}
-      aside={
-        <>
-          {view.value && <Now view={view.value} users={users} />}
-          <Elsewhere at={at} />
-        </>
+      title={file.file}
+      crumbs={[...applicationCrumbs(env, app), ...(cluster === "default" ? [] : [{ name: cluster }])]}
+      status={
+        current.value &&
+        (release ? (
+          <Delivery counts={instances?.counts ?? []} release={release} />
+        ) : (
+          <Pill tone="idle" label={t.notReleased} />
+        ))
       }
+      actions={current.value && <FileActions file={file} current={current.value} />}
     >
       <Tabs tabs={tabs} chosen={tab} />
-      {tab === "edit" && isNew && (
-        <>
-          <Trouble problem={new Problem(404, "", t.newFile)} />
-          <Edit at={at} current={{ release: 0, text: "" }} chosen="" refresh={view.refresh} />
-        </>
+      <FreezeNotice env={env} />
+      {rollout && (
+        <Notice tone="active" action={<Button label={t.open} href={at.rollout(env, rollout.number)} />}>
+          {t.lockedBy(rollout.number)}
+        </Notice>
       )}
-      {tab === "edit" && !isNew && (
-        <Shown of={view}>
-          {(now) => <Edit at={at} current={now} chosen={query.get("key") ?? ""} refresh={view.refresh} />}
+      {tab === "content" && rules.length > 0 && (
+        <Notice tone="active" action={<Button label={t.open} href={at.file(file, { tab: "gray" })} />}>
+          {t.canaryActive}
+        </Notice>
+      )}
+      {tab === "content" && (
+        <Shown of={current}>{(version) => <FileContent file={file} current={version} query={query} />}</Shown>
+      )}
+      {tab === "releases" && <FileHistory file={file} query={query} />}
+      {tab === "instances" && <Instances env={env} app={app} file={file} query={query} />}
+      {tab === "gray" && (
+        <Shown<unknown> of={release ? canary : current}>
+          {() => <CanaryRules file={file} stable={release} rules={rules} />}
         </Shown>
       )}
-      {tab === "releases" && <Releases at={at} query={query} />}
-      {tab === "gray" && <Gray at={at} />}
-      {tab === "settings" && <Settings at={at} />}
-      {tab === "instances" && <Instances env={env} app={app} file={at} query={query} />}
+      {tab === "overlays" && <Overlays file={file} overlays={overlays} />}
+      {tab === "settings" && <FileSettingsForm file={file} />}
     </Page>
   );
 }
 
-/** The current release, and how many have it. */
-function Now({ view, users }: { view: FileView; users: InstancePage | undefined }) {
+function FileActions({ file, current }: { file: Coordinate; current: Version }) {
+  const upload = async () => {
+    const [picked] = await pickFiles(false);
+    if (picked) openDrafts([{ file, base: current, content: await readUpload(picked) }]);
+  };
+  const absent = current.release === 0;
   return (
     <>
-      <span>
-        r{view.release}, {view.author}, <Ago at={view.time} /> {view.message && `“${view.message}”`}
-      </span>
-      {users && <InForce counts={users.counts} release={view.release} />}
+      <CompareButton
+        env={file.environment}
+        scope={{ application: file.application, cluster: file.cluster, file: file.file }}
+      />
+      <Menu>
+        <Button icon="upload" label={t.upload} blocked={checkPermission(file, "edit")} onClick={upload} />
+        <Button
+          icon="download"
+          label={t.download}
+          disabled={absent}
+          onClick={() => downloadContent(file.file, current)}
+        />
+        <Button
+          icon="delete"
+          kind="danger"
+          label={t.deleteFile}
+          disabled={absent}
+          blocked={checkPermission(file, "edit")}
+          onClick={() => openDialog(<RollbackDialog moves={[{ file, from: current.release, to: 0 }]} />)}
+        />
+      </Menu>
     </>
   );
 }
 
-/** The same file in another environment, to compare with. */
-function Elsewhere({ at: { environment, application, file } }: { at: Coordinate }) {
-  const other = useEnvironments().find((each) => each.name !== environment && each.applications.includes(application));
-  if (!other) return null;
+function Overlays({ file, overlays }: { file: Coordinate; overlays: ListedFile[] }) {
   return (
-    <a href={addresses.compare(`${other.name}/${application}/${file}`, `${environment}/${application}/${file}`)}>
-      {t.compareWith(other.name)}
-    </a>
+    <Card
+      extra={<small>{t.overlayHelp}</small>}
+      actions={
+        <Button
+          icon="add"
+          label={t.newOverlay}
+          blocked={checkPermission(file, "edit")}
+          onClick={() => openDialog(<NewFileDialog title={t.newOverlay} initial={{ ...file, cluster: "" }} />)}
+        />
+      }
+    >
+      <FileTable files={overlays} />
+    </Card>
   );
 }

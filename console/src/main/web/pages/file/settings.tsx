@@ -1,38 +1,49 @@
-import { api, call } from "../../api/http";
-import { useLive } from "../../api/live";
-import type { Coordinate } from "../../api/types";
-import { Field, Form } from "../../parts/form";
-import { Shown } from "../../parts/shown";
+import { filePath } from "../../api/files";
+import { ONCE, mutate, useLive } from "../../api/live";
+import { checkPermission } from "../../api/rights";
+import type { Coordinate, FileSettings } from "../../api/types";
+import { Card } from "../../ui/card";
+import { Checkbox, Field } from "../../ui/fields";
+import { Form, FormValues } from "../../ui/form";
+import { Shown } from "../../ui/shown";
+import { showToast } from "../../ui/toast";
 import { t } from "../../words/words";
 
-interface FileSettings {
-  public: boolean;
-  owner: string;
-  tags: string[];
-  schema: string;
-}
-
-/** Who owns a file, what finds it, what it must fit, and whether others may import it. */
-export function Settings({ at: { environment, application, file } }: { at: Coordinate }) {
-  const path = api`envs/${environment}/apps/${application}/files/${file}/settings`;
-  const settings = useLive<FileSettings>(path, {}, 600);
-  const save = async (fields: Record<string, string>) => {
-    const tags = fields["tags"]!.split(/[\s,]+/).filter(Boolean);
-    await call("PUT", path, {
-      body: { public: fields["public"] === "true", owner: fields["owner"], tags, schema: fields["schema"] },
-    });
-    settings.refresh();
+export function FileSettingsForm({ file }: { file: Coordinate }) {
+  const path = `${filePath(file)}/settings`;
+  const save = async (values: FormValues) => {
+    const body: FileSettings = {
+      public: values.has("public"),
+      owner: values.text("owner"),
+      tags: values.list("tags"),
+      schema: values.text("schema"),
+      environmentKeys: values.list("environmentKeys"),
+    };
+    await mutate("PUT", path, { body });
+    showToast(t.saved);
   };
   return (
-    <Shown of={settings}>
-      {(now) => (
-        <Form act={t.save} save={save}>
-          <Field name="owner" label={t.owner} value={now.owner} />
-          <Field name="tags" label={t.tags} value={now.tags.join(" ")} />
-          <Field name="schema" label={t.schema} value={now.schema} help={t.schemaHelp} />
-          <Field name="public" type="checkbox" label={t.public} value={String(now.public)} help={t.publicHelp} />
-        </Form>
-      )}
-    </Shown>
+    <Card padded>
+      <Shown of={useLive<FileSettings>(path, {}, ONCE)}>
+        {(settings) => (
+          <Form action={t.save} blocked={checkPermission(file, "edit", "release")} onSubmit={save}>
+            <div class="columns">
+              <Field name="owner" label={t.owner} initial={settings.owner} />
+              <Field name="tags" label={t.tags} initial={settings.tags.join(", ")} help={t.commaSeparated} />
+              <Field name="schema" label={t.schema} initial={settings.schema} help={t.schemaHelp} />
+              <Field
+                name="environmentKeys"
+                label={t.environmentKeys}
+                initial={settings.environmentKeys?.join(", ")}
+                help={t.environmentKeysHelp}
+              />
+            </div>
+            <Checkbox name="public" defaultChecked={settings.public}>
+              {t.publicHelp}
+            </Checkbox>
+          </Form>
+        )}
+      </Shown>
+    </Card>
   );
 }

@@ -1,104 +1,102 @@
-import { api } from "../../api/http";
-import { useLive } from "../../api/live";
-import type { Explained } from "../../api/types";
-import { Actions } from "../../parts/actions";
-import { at } from "../../parts/here";
-import { Mark } from "../../parts/mark";
-import { Page } from "../../parts/page";
-import { Shown } from "../../parts/shown";
-import { Time } from "../../parts/time";
+import { mutate, useLive } from "../../api/live";
+import { checkPermission } from "../../api/rights";
+import type { Decision, Explained } from "../../api/types";
+import { at, type PolicyName } from "../../parts/here";
+import { formatNumber, metricFormat } from "../../parts/metrics";
+import { ValueChange } from "../../parts/values";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { confirmAction } from "../../ui/dialog";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Pill } from "../../ui/status";
+import { Table } from "../../ui/table";
+import { Time } from "../../ui/time";
 import { t } from "../../words/words";
-import { outcomeShape, said } from "./rows";
+import { decisionStatus, policyPath, trimSentence } from "./status";
 
-interface Props {
-  env: string;
-  app: string;
-  name: string;
-  number: number;
-}
-
-/** Why a policy did, or did not do, what it did. */
-export function DecisionPage({ env, app, name, number }: Props) {
-  const path = api`envs/${env}/apps/${app}/tune/policies/${name}/decisions/${number}`;
-  const decision = useLive<Explained>(path);
-  const policy = { environment: env, application: app, policy: name };
-  const crumbs = [
-    { name: env, to: at.environment(env) },
-    { name, to: at.policy(policy) },
-    { name: t.decision(number) },
-  ];
+/** Why a policy changed a value or left it alone. */
+export function DecisionPage({ id, number }: { id: PolicyName; number: number }) {
+  const path = `${policyPath(id)}/decisions/${number}`;
+  const live = useLive<Explained>(path);
+  const decision = live.value;
+  const revert = ({ from, to }: Decision) =>
+    confirmAction({
+      action: t.revert,
+      asksReason: true,
+      effect: t.blocksValue(from, to),
+      run: (message) => mutate("POST", `${path}/revert`, { query: { message } }),
+    });
   return (
-    <Page crumbs={crumbs} aside={decision.value && <Time at={decision.value.time} />}>
-      <Shown of={decision}>
+    <Page
+      title={t.decision(number)}
+      crumbs={[
+        { name: t.tuning, to: at.policies(id.environment) },
+        { name: id.policy, to: at.policy(id) },
+      ]}
+      actions={
+        decision?.release && (
+          <Button
+            kind="danger"
+            label={t.revert}
+            blocked={checkPermission(id, "rollback")}
+            onClick={() => revert(decision)}
+          />
+        )
+      }
+    >
+      <Shown of={live}>
         {(now) => (
           <>
-            <Actions
-              actions={now.release ? [{ name: t.takeItBack, path: `${path}/revert` }] : []}
-              done={decision.refresh}
+            <Card
+              title={now.key}
+              extra={now.to && now.from !== now.to && <ValueChange before={now.from} after={now.to} />}
             >
-              <Mark shape={outcomeShape(now)}>
-                <span>{said(now.sentence)}</span>
-              </Mark>
-            </Actions>
-            <Grounds of={now} />
-            <ul class="rows">
-              {now.then.map((each) => (
-                <li key={each.time}>
-                  <Time at={each.time} />
-                  <span>{each.by}</span>
-                  <span class="grow">{said(each.sentence)}</span>
-                </li>
-              ))}
-            </ul>
+              <Table
+                rows={[{ what: now.outcome, time: now.time, sentence: now.sentence }, ...now.then]}
+                columns={[
+                  { kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
+                  { kind: "narrow", cell: ({ what }) => <Pill {...decisionStatus(what)} /> },
+                  { kind: "text", cell: ({ sentence }) => trimSentence(sentence) },
+                ]}
+              />
+            </Card>
+            {now.signals && (
+              <Card>
+                <Table
+                  rows={now.signals.flatMap(({ inputs }) => inputs)}
+                  columns={[
+                    { title: t.metric, cell: ({ question }) => <code>{question}</code> },
+                    {
+                      title: t.value,
+                      cell: ({ question, value, missing }) =>
+                        typeof value !== "number" ? missing : metricFormat(question)(value),
+                    },
+                    { title: t.instances, cell: ({ instances }) => instances },
+                  ]}
+                />
+              </Card>
+            )}
+            <details class="card padded">
+              <summary>{t.controllerDetails}</summary>
+              <Table
+                rows={[
+                  ...Object.entries(now.evidence),
+                  [t.checksPassed, now.passed?.join(", ")],
+                  [t.reason, now.detail],
+                ].filter(([, value]) => value === 0 || value)}
+                columns={[
+                  { cell: ([name]) => String(name) },
+                  {
+                    kind: "text",
+                    cell: ([, value]) => (typeof value === "number" ? formatNumber(value) : String(value)),
+                  },
+                ]}
+              />
+            </details>
           </>
         )}
       </Shown>
     </Page>
   );
-}
-
-/** What was measured, and which guards were asked. */
-function Grounds({ of: { signals = [], passed = [], detail, evidence } }: { of: Explained }) {
-  const numbers = Object.entries(evidence).filter(([, value]) => value !== null && value !== "");
-  return (
-    <div class="scrolls">
-      <table>
-        <tbody>
-          {signals.map((each) => (
-            <tr key={each.name}>
-              <td>{each.name}</td>
-              <td class="number">{each.value === null ? "—" : short(each.value)}</td>
-              <td class="wide">
-                {each.missing && <Mark shape="lost">{each.missing}</Mark>}
-                {each.inputs.map((input) => (
-                  <div key={input.question}>
-                    <code>{input.question}</code> {input.value !== null && short(input.value)}{" "}
-                    <small>{input.missing || t.ofInstances(input.instances)}</small>
-                  </div>
-                ))}
-              </td>
-            </tr>
-          ))}
-          {numbers.map(([name, value]) => (
-            <tr key={name}>
-              <td>{name}</td>
-              <td class="number">{typeof value === "number" ? short(value) : value}</td>
-              <td />
-            </tr>
-          ))}
-          <tr>
-            <td>{t.guardsPassed}</td>
-            <td />
-            <td class="wide">
-              {passed.join(", ")} {detail && <Mark shape="refused">{detail}</Mark>}
-            </td>
-          </tr>
-        </tbody>
-      </table>
-    </div>
-  );
-}
-
-function short(value: number): string {
-  return String(Number(value.toPrecision(4)));
 }

@@ -1,49 +1,75 @@
 import { api } from "../../api/http";
 import { useLive } from "../../api/live";
+import { checkPermission } from "../../api/rights";
 import type { Policy } from "../../api/types";
 import { at } from "../../parts/here";
-import { Page } from "../../parts/page";
-import { Shown } from "../../parts/shown";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { openDialog } from "../../ui/dialog";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Notice, Pill } from "../../ui/status";
+import { Table } from "../../ui/table";
+import { Ago } from "../../ui/time";
 import { t } from "../../words/words";
-import { PolicyRows } from "./rows";
+import { NewPolicyDialog } from "./new-policy";
+import { policyStatus, trimSentence } from "./status";
 
-const SAMPLE = `kind: TuningPolicy
-metadata: {name: queue, app: orders, owner: team-orders}
-spec:
-  mode: recommend
-  file: application.yaml
-  key: queue.size
-  envelope: [32, 1024]
-  goal:
-    metric: quantile(0.95, request_seconds, 30s)
-    below: 0.2
-    kind: hard
-    gain: 0.0005`;
-
-/** The policies of an environment: what each looks after, and what it said last. */
 export function PoliciesPage({ env }: { env: string }) {
-  const found = useLive<{ policies: Policy[]; problems: string[] }>(api`envs/${env}/tune`);
+  const list = useLive<{ policies: Policy[]; problems: string[] }>(api`envs/${env}/tune`);
   return (
-    <Page crumbs={[{ name: env, to: at.environment(env) }, { name: t.policiesTitle }]}>
-      <Shown of={found}>
-        {({ policies, problems }) => (
-          <>
-            {problems.map((each) => (
-              <p class="note trouble" key={each}>
-                {each}
-              </p>
-            ))}
-            {policies.length === 0 ? (
-              <div class="empty">
-                {t.noPolicies}
-                <pre class="copy">{SAMPLE}</pre>
-              </div>
-            ) : (
-              <PolicyRows policies={policies} />
-            )}
-          </>
-        )}
-      </Shown>
+    <Page
+      title={t.tuning}
+      actions={
+        <Button
+          icon="add"
+          kind="primary"
+          label={t.newPolicy}
+          blocked={checkPermission({ environment: env }, "edit")}
+          onClick={() => openDialog(<NewPolicyDialog env={env} />)}
+        />
+      }
+    >
+      {list.value?.problems.map((problem) => (
+        <Notice tone="failed">{problem}</Notice>
+      ))}
+      <Card>
+        <Shown of={list}>
+          {({ policies }) => (
+            <Table
+              rows={policies}
+              empty={t.noPolicies}
+              columns={[
+                {
+                  title: t.policy,
+                  cell: (policy) => (
+                    <>
+                      <a href={at.policy(policy)}>
+                        <strong>
+                          {policy.application} / {policy.policy}
+                        </strong>
+                      </a>
+                      <code class="block soft">{policy.key}</code>
+                    </>
+                  ),
+                },
+                { title: t.value, cell: ({ value }) => value },
+                { title: t.status, cell: (policy) => <Pill {...policyStatus(policy)} /> },
+                {
+                  title: t.lastDecision,
+                  kind: "text soft",
+                  cell: ({ last }) =>
+                    last && (
+                      <>
+                        <Ago at={last.time} /> · {trimSentence(last.sentence)}
+                      </>
+                    ),
+                },
+              ]}
+            />
+          )}
+        </Shown>
+      </Card>
     </Page>
   );
 }

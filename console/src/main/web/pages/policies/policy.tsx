@@ -1,90 +1,203 @@
 import { api } from "../../api/http";
-import { useLive } from "../../api/live";
-import type { Decision, Policy } from "../../api/types";
-import { Actions } from "../../parts/actions";
-import { at, setQuery } from "../../parts/here";
-import { Mark } from "../../parts/mark";
-import { Page } from "../../parts/page";
-import { Shown } from "../../parts/shown";
-import { Ago } from "../../parts/time";
-import { t } from "../../words/words";
-import { outcomeShape, said, standing } from "./rows";
-
-interface Props {
-  env: string;
-  app: string;
-  name: string;
-  query: URLSearchParams;
-}
+import { mutate, useLive, useRetained } from "../../api/live";
+import { checkPermission } from "../../api/rights";
+import type { Decision, Policy, PolicyDescription } from "../../api/types";
+import { at, setQuery, type PolicyName } from "../../parts/here";
+import { sumInstances, useCounts } from "../../parts/instances";
+import { metricFormat, useMetric } from "../../parts/metrics";
+import { Button } from "../../ui/button";
+import { Card, Stat } from "../../ui/card";
+import { confirmAction } from "../../ui/dialog";
+import { Checkbox } from "../../ui/fields";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Notice, Pill } from "../../ui/status";
+import { Table } from "../../ui/table";
+import { Time, useNow } from "../../ui/time";
+import { t, translate } from "../../words/words";
+import {
+  MetricChart,
+  PeriodSelect,
+  ValueChart,
+  findChartStart,
+  listValueChanges,
+  useKeyTimeline,
+} from "../timeline/charts";
+import { Repeats } from "../timeline/repeats";
+import { decisionStatus, policyPath, policyStatus, trimSentence } from "./status";
 
 const PIN_SECONDS = 3_600;
 
-/** One policy: what it may do, and each of its decisions in a sentence. */
-export function PolicyPage({ env, app, name, query }: Props) {
-  const path = api`envs/${env}/apps/${app}/tune/policies/${name}`;
-  const all = query.get("all") === "true";
-  const policy = useLive<Policy>(path);
-  const decisions = useLive<{ decisions: Decision[] }>(`${path}/decisions`, { limit: 100, all });
-  const crumbs = [{ name: env, to: at.environment(env) }, { name: t.policiesTitle, to: at.policies(env) }, { name }];
+/** One tuning policy: its metric, goal and value on one time axis, and its decisions. */
+export function PolicyPage({ id, query }: { id: PolicyName; query: URLSearchParams }) {
+  const live = useLive<Policy>(policyPath(id));
+  const policy = live.value;
+  const obstacle = policy && (policy.problem || policy.tripped || policy.off || policy.pinned);
+  const crumbs = [
+    { name: t.tuning, to: at.policies(id.environment) },
+    { name: id.application, to: at.application(id.environment, id.application) },
+    { name: policy?.key ?? "" },
+  ];
   return (
-    <Page crumbs={crumbs} aside={policy.value?.owner}>
-      <Shown of={policy}>{(now) => <Standing policy={now} path={path} refresh={policy.refresh} />}</Shown>
-      <label class="choices">
-        <input type="checkbox" checked={all} onChange={() => setQuery({ all: all ? undefined : "true" })} />
-        {t.alsoNothing}
-      </label>
-      <Shown of={decisions}>
-        {({ decisions: found }) =>
-          found.length === 0 ? (
-            <p class="empty">{t.noDecisions}</p>
-          ) : (
-            <ul class="rows">
-              {found.map((each) => (
-                <li key={each.decision}>
-                  <a href={at.decision({ environment: env, application: app, policy: name }, each.decision)}>
-                    <Ago at={each.time} />
-                  </a>
-                  <Mark shape={outcomeShape(each)} />
-                  <span class="grow">{said(each.sentence)}</span>
-                </li>
-              ))}
-            </ul>
-          )
-        }
-      </Shown>
+    <Page
+      title={id.policy}
+      crumbs={crumbs}
+      status={policy && <Pill {...policyStatus(policy)} />}
+      actions={policy && <PolicyActions policy={policy} />}
+    >
+      {obstacle && <Notice tone="warning">{obstacle}</Notice>}
+      <Shown of={live}>{(now) => <PolicyCharts policy={now} minutes={query.get("minutes") ?? "60"} />}</Shown>
+      <Decisions id={id} all={query.get("all") !== "false"} />
     </Page>
   );
 }
 
-function Standing({ policy, path, refresh }: { policy: Policy; path: string; refresh: () => void }) {
-  const { shape, words } = standing(policy);
-  const { environment, application, key, file, cluster, waiting, off, tripped, pinned } = policy;
+function PolicyActions({ policy }: { policy: Policy }) {
+  const { environment, application, key, file, cluster, waiting, pinned } = policy;
+  const send = (step: string, message?: string) =>
+    mutate("POST", `${policyPath(policy)}/${step}`, { query: { message } });
   const pin = api`envs/${environment}/apps/${application}/tune/pins/${key}`;
-  const actions = [
-    ...(waiting
-      ? [
-          { name: t.approve, path: `${path}/decisions/${waiting.decision}/approve`, kind: "main" },
-          { name: t.reject, path: `${path}/decisions/${waiting.decision}/reject` },
-        ]
-      : []),
-    off || tripped ? { name: t.resume, path: `${path}/resume` } : { name: t.pause, path: `${path}/pause` },
-    pinned
-      ? { name: t.unpin, path: pin, method: "DELETE" }
-      : { name: t.pin, path: pin, method: "PUT", query: { file, cluster, seconds: PIN_SECONDS } },
-  ];
+  const stopped = policy.off || policy.tripped;
+  const blocked = checkPermission(policy, "release");
+  const cannotApprove = checkPermission(policy, "approve");
   return (
     <>
-      <p>
-        <a class="code" href={at.timeline({ environment, application, cluster, file }, key)}>
-          {key}
-        </a>{" "}
-        {policy.value && <ins class="code value">{policy.value}</ins>} <small>{file}</small>
-      </p>
-      <Actions actions={actions} done={refresh}>
-        <Mark shape={shape}>
-          <strong>{words}</strong>
-        </Mark>
-      </Actions>
+      <Button
+        label={pinned ? t.unpin : t.pin}
+        blocked={blocked}
+        onClick={() =>
+          pinned ? mutate("DELETE", pin) : mutate("PUT", pin, { query: { file, cluster, seconds: PIN_SECONDS } })
+        }
+      />
+      <Button
+        label={stopped ? t.resume : t.pause}
+        blocked={blocked}
+        onClick={() => send(stopped ? "resume" : "pause")}
+      />
+      <Button label={t.editPolicy} href={at.file({ ...policy, file: policy.policyFile }, { view: "text" })} />
+      {waiting && (
+        <>
+          <Button
+            kind="danger"
+            label={t.reject}
+            blocked={cannotApprove}
+            onClick={() =>
+              confirmAction({
+                action: t.reject,
+                asksReason: true,
+                effect: t.blocksValue(waiting.from, waiting.to),
+                run: (reason) => send(`decisions/${waiting.decision}/reject`, reason),
+              })
+            }
+          />
+          <Button
+            kind="primary"
+            label={t.approve}
+            blocked={cannotApprove}
+            onClick={() => send(`decisions/${waiting.decision}/approve`)}
+          />
+        </>
+      )}
     </>
+  );
+}
+
+function PolicyCharts({ policy, minutes }: { policy: Policy; minutes: string }) {
+  const { environment: env, application: app, key, range } = policy;
+  const until = useNow(10_000);
+  const entries = useKeyTimeline(policy, key).value?.entries ?? [];
+  const since = findChartStart(entries, minutes, until);
+  const {
+    expression = "",
+    direction,
+    goal,
+  } = useLive<PolicyDescription>(`${policyPath(policy)}/description`, {}, 60).value ?? {};
+  const metric = useMetric(env, app, expression, since);
+
+  const counts = useCounts(env, app, policy).value?.counts.filter(({ file }) => file === policy.file);
+  const format = metricFormat(expression);
+  const limit =
+    typeof goal === "number"
+      ? { value: goal, label: `${translate(t.goalDirections, direction ?? "", t.goal)} ${format(goal)}` }
+      : undefined;
+  const marks = listValueChanges(entries);
+  const period = { since, until, marks };
+  return (
+    <>
+      <div class="fields">
+        <Stat label={t.value} value={entries.findLast(({ value }) => value !== undefined)?.value}>
+          {range && t.allowedRange(range.min, range.max)}
+        </Stat>
+        <Stat label={t.metric} value={metric.value?.value === undefined ? undefined : format(metric.value.value)}>
+          {limit?.label}
+        </Stat>
+        <Stat
+          label={t.onInstance.applied}
+          value={
+            counts && t.countOf(sumInstances(counts.filter(({ state }) => state === "applied")), sumInstances(counts))
+          }
+        >
+          {policy.file}
+        </Stat>
+        <Stat label={t.valueChanges} value={marks.filter(({ time }) => time > until - 86_400_000).length}>
+          {t.periods[1440]}
+        </Stat>
+      </div>
+      <Card
+        title={t.metric}
+        extra={<code class="soft grow">{expression}</code>}
+        actions={<PeriodSelect minutes={minutes} />}
+      >
+        {expression && <MetricChart metric={metric} expression={expression} limit={limit} {...period} />}
+        <h3 class="chart-title">{key}</h3>
+        <ValueChart name={key} entries={entries} since={since} until={until} />
+      </Card>
+    </>
+  );
+}
+
+function Decisions({ id, all }: { id: PolicyName; all: boolean }) {
+  const list = useRetained(
+    useLive<{ decisions: Decision[] }>(`${policyPath(id)}/decisions`, { limit: 100, all, fold: true }),
+  );
+  return (
+    <Card
+      title={t.decisions}
+      actions={
+        <Checkbox checked={all} onChange={() => setQuery({ all: all ? "false" : undefined })}>
+          {t.includeNoOps}
+        </Checkbox>
+      }
+    >
+      <Shown of={list}>
+        {({ decisions }) => (
+          <Table
+            rows={decisions}
+            portion={20}
+            empty={t.noDecisions}
+            columns={[
+              { kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
+              {
+                kind: "narrow",
+                cell: ({ outcome, then }) => <Pill {...decisionStatus(then.at(-1)?.what ?? outcome)} />,
+              },
+              {
+                kind: "text",
+                cell: ({ sentence, repeats, since }) => (
+                  <>
+                    {trimSentence(sentence)}
+                    <Repeats repeats={repeats} since={since} />
+                  </>
+                ),
+              },
+              {
+                kind: "actions",
+                cell: ({ decision }) => <Button label={t.details} href={at.decision(id, decision)} />,
+              },
+            ]}
+          />
+        )}
+      </Shown>
+    </Card>
   );
 }

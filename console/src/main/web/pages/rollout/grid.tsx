@@ -1,16 +1,19 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { RolloutInstance } from "../../api/types";
-import type { Shape } from "../../parts/mark";
+import { resolveColor, useTheme } from "../../ui/colors";
+import type { Tone } from "../../ui/status";
 import { t } from "../../words/words";
-import { SHAPES } from "./states";
+import { INSTANCE_TONES } from "./states";
 
 const HEIGHT_MAX = 220;
 const CELL_MAX = 16;
 const CELL_MIN = 4;
+const COLORS: Partial<Record<Tone, string>> = { done: "green", active: "blue", warning: "amber", failed: "red" };
 
 /** Every instance as a small shape. The table below it tells the same. */
 export function Grid({ instances }: { instances: RolloutInstance[] }) {
   const canvas = useRef<HTMLCanvasElement>(null);
+  useTheme();
   const layout = useRef({ cell: CELL_MAX, columns: 1 });
 
   useEffect(() => {
@@ -18,13 +21,8 @@ export function Grid({ instances }: { instances: RolloutInstance[] }) {
     if (!current) return;
     const paint = () => (layout.current = draw(current, instances));
     const size = new ResizeObserver(paint);
-    const theme = matchMedia("(prefers-color-scheme: dark)");
     size.observe(current.parentElement!);
-    theme.addEventListener("change", paint);
-    return () => {
-      size.disconnect();
-      theme.removeEventListener("change", paint);
-    };
+    return () => size.disconnect();
   });
 
   const point = (event: MouseEvent) => {
@@ -53,16 +51,16 @@ function draw(canvas: HTMLCanvasElement, instances: RolloutInstance[]): { cell: 
   canvas.style.height = `${rows * cell}px`;
   const pen = canvas.getContext("2d")!;
   // Each shape is drawn once and is the paint of its cells, so neighbours that are alike are one rectangle.
-  const runs = new Map<Shape, number[]>();
+  const runs = new Map<Tone, number[]>();
   for (let from = 0, to = 1; from < instances.length; from = to++) {
     const { state } = instances[from]!;
     while (to % columns > 0 && instances[to]?.state === state) to++;
-    const known = runs.get(SHAPES[state]);
+    const known = runs.get(INSTANCE_TONES[state]);
     if (known) known.push(from, to);
-    else runs.set(SHAPES[state], [from, to]);
+    else runs.set(INSTANCE_TONES[state], [from, to]);
   }
   for (const [shape, bounds] of runs) {
-    pen.fillStyle = pen.createPattern(tile(shape, colourOf(shape, canvas.parentElement!), cell, pixels), "repeat")!;
+    pen.fillStyle = pen.createPattern(tile(shape, resolveColor(COLORS[shape] ?? "soft"), cell, pixels), "repeat")!;
     for (let i = 0; i < bounds.length; i += 2) {
       const from = bounds[i]!;
       const length = bounds[i + 1]! - from;
@@ -72,25 +70,8 @@ function draw(canvas: HTMLCanvasElement, instances: RolloutInstance[]): { cell: 
   return { cell, columns };
 }
 
-const colours = new Map<string, string>();
-
-/** The colour that the page gives a mark of this shape in the theme of the moment. */
-function colourOf(shape: Shape, place: HTMLElement): string {
-  const dark = matchMedia("(prefers-color-scheme: dark)").matches;
-  const name = `${shape} ${document.documentElement.dataset.theme ?? dark}`;
-  const known = colours.get(name);
-  if (known) return known;
-  const mark = document.createElement("span");
-  mark.className = `mark ${shape}`;
-  place.append(mark);
-  const { color } = getComputedStyle(mark);
-  mark.remove();
-  colours.set(name, color);
-  return color;
-}
-
 /** One cell with this shape in it. */
-function tile(shape: Shape, colour: string, cell: number, pixels: number): OffscreenCanvas {
+function tile(shape: Tone, colour: string, cell: number, pixels: number): OffscreenCanvas {
   const made = new OffscreenCanvas(pixels, pixels);
   const pen = made.getContext("2d")!;
   const side = cell - (cell > 8 ? 2 : 1);
@@ -98,25 +79,25 @@ function tile(shape: Shape, colour: string, cell: number, pixels: number): Offsc
   pen.fillStyle = pen.strokeStyle = colour;
   pen.lineWidth = cell > 8 ? 1.5 : 1;
   switch (shape) {
-    case "has":
+    case "done":
       pen.fillRect(0, 0, side, side);
       break;
-    case "half":
+    case "active":
       pen.fillRect(0, side / 2, side, side / 2);
       pen.rect(0.75, 0.75, side - 1.5, side - 1.5);
       break;
-    case "refused":
+    case "failed":
       pen.moveTo(1, 1);
       pen.lineTo(side - 1, side - 1);
       pen.moveTo(side - 1, 1);
       pen.lineTo(1, side - 1);
       break;
-    case "lost":
+    case "warning":
       pen.font = `bold ${cell}px system-ui`;
       pen.textBaseline = "top";
       pen.fillText("?", side / 4, 0);
       break;
-    case "returned":
+    case "reverted":
       pen.moveTo(side, side / 2);
       pen.lineTo(1, side / 2);
       pen.lineTo(side / 2, 1);

@@ -1,71 +1,106 @@
-import type { Guard, Judged } from "../../api/types";
-import { Mark, type Shape } from "../../parts/mark";
+import type { Guard, Judged, Rollout } from "../../api/types";
+import { formatNumber, metricFormat, toPoints, useMetric } from "../../parts/metrics";
+import { Card, Empty } from "../../ui/card";
+import { Chart, type Point } from "../../ui/chart";
+import { Shown } from "../../ui/shown";
+import { Pill, type Status } from "../../ui/status";
 import { t } from "../../words/words";
 
-const WIDTH = 200;
+/** How much time before the rollout a chart shows. */
+const LEAD_MILLIS = 120_000;
 
-/** What the instances with the release measure against the others, the newest stage first. */
-export function Guards({ judged }: { judged: Judged[] }) {
-  const guards = [...judged]
-    .reverse()
-    .flatMap(({ stage, applications }) =>
-      applications.flatMap((each) => each.guards.map((guard) => ({ stage, ...guard }))),
-    );
-  if (guards.length === 0) return null;
+type Assessment = Judged["applications"][number];
+
+export function verdictStatus(verdict: string): Status {
+  if (verdict === "OK" || verdict === "PASSED") return { tone: "done", label: t.pass };
+  if (["REGRESSION", "FAST_FAIL", "FAILED"].includes(verdict)) return { tone: "failed", label: t.fail };
+  return { tone: "warning", label: t.inconclusive };
+}
+
+/** The canary analysis of the latest stage that was evaluated, with one card for each guard. */
+export function Guards({ rollout }: { rollout: Rollout }) {
+  const latest = rollout.judged?.findLast(({ applications }) => applications.length > 0);
+  if (!latest) return null;
   return (
-    <section>
-      <h2>{t.guards}</h2>
-      <div class="scrolls">
-        <table>
-          <tbody>
-            {guards.map((each) => (
-              <tr key={`${each.stage} ${each.guard}`}>
-                <td class="soft">{t.stage(each.stage)}</td>
-                <td>{each.guard}</td>
-                <td class="number">{each.change === undefined ? "" : percent(each.change)}</td>
-                <td>
-                  <Interval of={each} />
-                </td>
-                <td class="wide">
-                  <Mark shape={shapeOf(each)}>
-                    {t.verdicts[each.verdict as keyof typeof t.verdicts] ?? each.verdict}
-                  </Mark>{" "}
-                  <small>{each.reason}</small>
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </section>
+    <div class="columns">
+      {latest.applications.flatMap((assessment) =>
+        assessment.guards.map((guard) => (
+          <Card
+            key={`${assessment.application} ${guard.guard}`}
+            title={guard.guard}
+            extra={<Pill {...verdictStatus(guard.verdict)} />}
+            actions={
+              <small>
+                {assessment.application} · {t.stage(latest.stage)}
+              </small>
+            }
+          >
+            {guard.metric && <CanaryChart rollout={rollout} assessment={assessment} metric={guard.metric} />}
+            <p class="pager soft">
+              <strong>{describeChange(guard)}</strong> <span class="sentence">{guard.reason}</span>
+            </p>
+          </Card>
+        )),
+      )}
+    </div>
   );
 }
 
-function shapeOf(guard: Guard): Shape {
-  return ({ OK: "has", REGRESSION: "refused", FAST_FAIL: "refused" } as Record<string, Shape>)[guard.verdict] ?? "lost";
+function describeChange({ change, lower, upper, margin = 0, metric }: Guard): string {
+  if (change === undefined) return "";
+  const format = (value: number) => (metric?.scale === "plain" ? formatNumber(value) : `${(value * 100).toFixed(1)}%`);
+  const interval = lower === undefined || upper === undefined ? "" : ` (${format(lower)} … ${format(upper)})`;
+  return t.guardChange(format(change) + interval, format(margin));
 }
 
-function percent(change: number): string {
-  return `${change > 0 ? "+" : "−"}${Math.abs(change * 100).toFixed(Math.abs(change) < 0.1 ? 1 : 0)} %`;
-}
-
-/** The range in which the difference lies, against the margin that it may not pass. */
-function Interval({ of: { lower, upper, change, margin = 0 } }: { of: Guard }) {
-  if (lower === undefined || upper === undefined || change === undefined) return null;
-  const reach = Math.max(margin * 2, Math.abs(lower), Math.abs(upper), 0.01);
-  const at = (value: number) => WIDTH / 2 + (value / reach) * (WIDTH / 2 - 6);
+function CanaryChart({
+  rollout,
+  assessment,
+  metric,
+}: {
+  rollout: Rollout;
+  assessment: Assessment;
+  metric: NonNullable<Guard["metric"]>;
+}) {
+  const since = Date.parse(rollout.created) - LEAD_MILLIS;
+  const result = useMetric(rollout.environment, assessment.application, metric.expression, since, "instance");
+  const until = rollout.ended ? Date.parse(rollout.moved) : (result.at?.getTime() ?? since);
+  const format = metricFormat(metric.expression);
   return (
-    <svg
-      class="interval"
-      width={WIDTH}
-      height="20"
-      role="img"
-      aria-label={t.interval(percent(lower), percent(upper), percent(margin))}
-    >
-      <path d={`M${at(0)} 4v12`} class="zero" />
-      <path d={`M${at(margin)} 2v16`} class="margin" />
-      <path d={`M${at(lower)} 10H${at(upper)}`} class="range" />
-      <circle cx={at(change)} cy="10" r="3.5" />
-    </svg>
+    <Shown of={result}>
+      {({ byInstance = [] }) => {
+        const meanOf = (ids: string[]) =>
+          average(byInstance.filter(({ instance }) => ids.includes(instance)).map(toPoints));
+        const canary = meanOf(assessment.canaries);
+        const first = canary.find(([time, value]) => value !== null && time < until);
+        if (!first) return <Empty text={t.noMetrics} />;
+        return (
+          <Chart
+            label={metric.expression}
+            since={Math.max(since, first[0])}
+            until={until}
+            format={format}
+            series={[
+              { label: t.baselineMean, color: "baseline", points: meanOf(assessment.baseline) },
+              { label: t.canaryMean, color: "accent", points: canary },
+            ]}
+            limit={
+              metric.limit === undefined
+                ? undefined
+                : { value: metric.limit, label: `${t.limit} ${format(metric.limit)}` }
+            }
+            marks={rollout.judged?.map(({ changed, stage }) => ({ time: Date.parse(changed), label: t.stage(stage) }))}
+          />
+        );
+      }}
+    </Shown>
   );
+}
+
+/** Averages series that have the same times. */
+function average(series: Point[][]): Point[] {
+  return (series[0] ?? []).map(([time], i) => {
+    const values = series.flatMap((points) => points[i]?.[1] ?? []);
+    return [time, values.length > 0 ? values.reduce((sum, value) => sum + value) / values.length : null];
+  });
 }

@@ -1,40 +1,75 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import { locate, readVersion } from "../../api/files";
 import { api } from "../../api/http";
-import { useLive } from "../../api/live";
-import { useLack, type Right } from "../../api/rights";
-import type { Rollout, RolloutInstance } from "../../api/types";
-import { Actions, type Action } from "../../parts/actions";
+import { mutate, useLive } from "../../api/live";
+import { checkPermission } from "../../api/rights";
+import type { Rollout } from "../../api/types";
 import { at } from "../../parts/here";
-import { Mark } from "../../parts/mark";
-import { Page } from "../../parts/page";
-import { Return, type Move } from "../../parts/return";
-import { standing } from "../../parts/rollout-rows";
-import { Shown } from "../../parts/shown";
-import { Ago } from "../../parts/time";
+import { RolloutTable, rolloutStatus } from "../../parts/rollouts";
+import { openDrafts } from "../../release/drafts";
+import { MoveCard, RollbackDialog, type Move } from "../../release/rollback-dialog";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { confirmAction, openDialog } from "../../ui/dialog";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Notice, Pill } from "../../ui/status";
 import { t } from "../../words/words";
-import { Grid } from "./grid";
+import { Events } from "./events";
+import { Fleet } from "./fleet";
 import { Guards } from "./guards";
 import { useInstances } from "./instances";
-import { SHAPES, STATES } from "./states";
-import { Track } from "./track";
+import { Stages } from "./stages";
 
-/** One rollout while it runs, and what became of it. */
+export function RolloutsPage({ env }: { env: string }) {
+  const list = useLive<{ rollouts: Rollout[] }>(api`envs/${env}/rollouts`);
+  return (
+    <Page title={t.rollouts}>
+      <Card>
+        <Shown of={list}>{({ rollouts }) => <RolloutTable rollouts={rollouts} />}</Shown>
+      </Card>
+    </Page>
+  );
+}
+
+/** One rollout: its stages, metric checks, diffs, instances and events. */
 export function RolloutPage({ env, number }: { env: string; number: number }) {
   const path = api`envs/${env}/rollouts/${number}`;
-  const [ended, setEnded] = useState(false);
-  const rollout = useLive<Rollout>(path, {}, ended ? 30 : 1);
-  if (rollout.value && rollout.value.ended !== ended) setEnded(rollout.value.ended);
-  const crumbs = [{ name: env, to: at.environment(env) }, { name: t.rollout(number) }];
+  const [seconds, setSeconds] = useState(1);
+  const live = useLive<Rollout>(path, {}, seconds);
+  const fleet = useInstances(path, seconds);
+  const rollout = live.value;
+  useEffect(() => setSeconds(rollout?.ended ? 30 : 1), [rollout?.ended]);
+  const instances = fleet.value?.instances ?? [];
+  const crumbs = [
+    { name: t.rollouts, to: at.section(env, "rollouts") },
+    { name: `#${number}` },
+    ...(rollout?.change ? [{ name: t.change, to: at.change(env, rollout.change) }] : []),
+  ];
   return (
-    <Page crumbs={crumbs} aside={rollout.value && <Author rollout={rollout.value} />}>
-      <Shown of={rollout}>
+    <Page
+      title={rollout?.message || t.rollout(number)}
+      crumbs={crumbs}
+      status={rollout && <Pill {...rolloutStatus(rollout)} />}
+      actions={rollout && <RolloutActions rollout={rollout} path={path} />}
+    >
+      <Shown of={live}>
         {(now) => (
           <>
-            <Files rollout={now} />
-            <Track rollout={now} />
-            <Steps rollout={now} path={path} refresh={rollout.refresh} />
-            {now.judged && <Guards judged={now.judged} />}
-            <Fleet rollout={now} path={path} />
+            <OutcomeNotices rollout={now} />
+            <Stages rollout={now} />
+            <Guards rollout={now} />
+            <div class="columns">
+              <div class="stack">
+                {listMoves(now).map((move) => (
+                  <MoveCard key={at.file(move.file)} {...move} />
+                ))}
+              </div>
+              <div class="stack">
+                <Shown of={fleet}>{({ notAsked }) => <Fleet instances={instances} notAsked={notAsked.length} />}</Shown>
+                <Events rollout={now} instances={instances} />
+              </div>
+            </div>
           </>
         )}
       </Shown>
@@ -42,121 +77,86 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
   );
 }
 
-function Author({ rollout }: { rollout: Rollout }) {
-  return (
-    <span>
-      {rollout.author}, <Ago at={rollout.created} /> {rollout.message && `“${rollout.message}”`}
-    </span>
-  );
+function listMoves({ environment, files }: Rollout): Move[] {
+  return files.map((file) => ({ file: locate(environment, file), from: file.before, to: file.after }));
 }
 
-function Files({ rollout }: { rollout: Rollout }) {
-  const release = (number: number) => (number === 0 ? t.noFile : `r${number}`);
-  return (
-    <ul>
-      {rollout.files.map((each) => (
-        <li key={`${each.application}/${each.cluster}/${each.file}`}>
-          <a
-            href={at.file(
-              { environment: rollout.environment, ...each },
-              { tab: "releases", from: each.before || undefined, to: each.after || undefined },
-            )}
-          >
-            {each.application} / {each.cluster === "default" ? "" : `${each.cluster} / `}
-            {each.file}
-          </a>{" "}
-          {release(each.before)} → {release(each.after)}
-        </li>
-      ))}
-    </ul>
-  );
-}
+function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
+  const { phase, paused, ended } = rollout;
+  const moves = listMoves(rollout);
+  const files = moves.map(({ file }) => file);
+  if (phase === "COMMITTED")
+    return (
+      <Button
+        kind="danger"
+        label={moves.every(({ from }) => from === 0) ? t.deleteFile : t.rollBack}
+        blocked={checkPermission(files, "rollback")}
+        onClick={() =>
+          openDialog(<RollbackDialog moves={moves.map(({ file, from, to }) => ({ file, from: to, to: from }))} />)
+        }
+      />
+    );
+  if (ended) {
+    const edits = moves.filter(({ to }) => to > 0);
+    const retry = async () =>
+      openDrafts(
+        await Promise.all(
+          edits.map(async ({ file, from, to }) => ({
+            file,
+            base: await readVersion(file, from),
+            content: await readVersion(file, to),
+          })),
+        ),
+      );
+    return (
+      <Button
+        kind="primary"
+        label={t.editAndRetry}
+        disabled={edits.length === 0}
+        blocked={checkPermission(files, "edit")}
+        onClick={retry}
+      />
+    );
+  }
+  if (phase === "ABORTING" || phase === "ROLLING_BACK") return null;
 
-/** Where it stands, and what may be done now. */
-function Steps({ rollout, path, refresh }: { rollout: Rollout; path: string; refresh: () => void }) {
-  const [returning, setReturning] = useState(false);
-  const { shape, words } = standing(rollout);
-  const { phase, paused, ended, reason, files } = rollout;
-  const returns = phase === "ABORTING" || phase === "ROLLING_BACK";
-  const lack = useLack();
-  const lacking = (right: Right) =>
-    files.map((each) => lack({ environment: rollout.environment, ...each }, right)).find(Boolean);
-  const step = (name: string, word: string, kind?: string): Action => ({
-    name,
-    path: `${path}/${word}`,
-    kind,
-    lacks: lacking("release"),
-  });
-  const actions: Action[] = [];
-  if (!ended && !returns) actions.push(step(t.abort(files[0]?.before), "abort", "danger"));
-  if (!ended && paused) actions.push(step(t.resume, "resume"));
-  if (!paused && (phase === "STAGE" || phase === "QUEUED")) actions.push(step(t.hold, "pause"));
-  if (phase === "STAGE") actions.push(step(t.nextStage, "promote"));
-  if (phase === "COMMITTED") actions.push({ name: t.undo, ask: () => setReturning(true), lacks: lacking("rollback") });
+  const blocked = checkPermission(files, "release");
+  const send = (command: string, message?: string) => mutate("POST", `${path}/${command}`, { query: { message } });
+  const advance = () => confirmAction({ action: t.advance, effect: t.advanceEffect, run: () => send("promote") });
+  const abort = () =>
+    confirmAction({ action: t.abort, asksReason: true, effect: t.abortEffect, run: (reason) => send("abort", reason) });
   return (
     <>
-      <Actions actions={actions} done={refresh}>
-        <Mark shape={shape}>
-          <strong>{words}</strong>
-        </Mark>{" "}
-        {reason}
-      </Actions>
-      {returning && (
-        <Return moves={files.map((each) => back(rollout.environment, each))} close={() => setReturning(false)} />
+      {(paused || phase === "STAGE" || phase === "QUEUED") && (
+        <Button
+          label={paused ? t.resume : t.pause}
+          blocked={blocked}
+          onClick={() => send(paused ? "resume" : "pause")}
+        />
       )}
+      {phase === "STAGE" && <Button label={t.advance} blocked={blocked} onClick={advance} />}
+      <Button kind="danger" label={t.abort} blocked={blocked} onClick={abort} />
     </>
   );
 }
 
-function back(environment: string, { application, cluster, file, before, after }: Rollout["files"][number]): Move {
-  return { file: { environment, application, cluster, file }, from: after, to: before };
-}
-
-/** The instances by state: as a picture, as numbers, and those that need a look with their reasons. */
-function Fleet({ rollout, path }: { rollout: Rollout; path: string }) {
-  const answer = useInstances(path, rollout.ended ? 30 : 1);
-  const [wanted, setWanted] = useState<RolloutInstance["state"]>();
+function OutcomeNotices({ rollout }: { rollout: Rollout }) {
+  const { phase, reason, targets, states = {}, notInEffect } = rollout;
+  const status = rolloutStatus(rollout);
+  const failures = (states.REJECTED ?? 0) + (states.FAILED ?? 0);
   return (
-    <Shown of={answer}>
-      {({ instances, notAsked }) => {
-        if (instances.length === 0) return <p class="empty">{t.nobodyToAsk}</p>;
-        const count = (state: RolloutInstance["state"]) => instances.filter((each) => each.state === state).length;
-        const told = instances.filter((each) =>
-          wanted ? each.state === wanted : ["refused", "lost"].includes(SHAPES[each.state]),
-        );
-        return (
-          <section>
-            <Grid instances={instances} />
-            <div class="counts">
-              {STATES.filter(count).map((state) => (
-                <button
-                  type="button"
-                  class="plain"
-                  key={state}
-                  aria-pressed={state === wanted}
-                  onClick={() => setWanted(state === wanted ? undefined : state)}
-                >
-                  <Mark shape={SHAPES[state]}>{t.instanceStates[state]}</Mark> <strong>{count(state).toLocaleString()}</strong>
-                </button>
-              ))}
-              {notAsked.length > 0 && <small>{t.notAsked(notAsked.length)}</small>}
-            </div>
-            {told.length > 0 && (
-              <ul class="rows">
-                {told.slice(0, 200).map((each) => (
-                  <li key={`${each.application}/${each.id}`}>
-                    <Mark shape={SHAPES[each.state]}>{each.id}</Mark>
-                    <span class="grow">{each.reason || t.instanceStates[each.state]}</span>
-                    <small>
-                      <Ago at={each.time} />
-                    </small>
-                  </li>
-                ))}
-              </ul>
-            )}
-          </section>
-        );
-      }}
-    </Shown>
+    <>
+      {(failures > 0 || (reason && status.tone !== "done")) && (
+        <Notice tone={failures > 0 ? "failed" : status.tone}>
+          <strong>{phase === "ABORTED" ? t.abortedSafely : status.label}</strong>
+          <span class="block">{failures > 0 ? t.failedInstances(failures, targets) : reason}</span>
+        </Notice>
+      )}
+      {notInEffect && (
+        <Notice tone="warning">
+          {t.notInEffect(notInEffect.instances)} {notInEffect.example}
+        </Notice>
+      )}
+    </>
   );
 }

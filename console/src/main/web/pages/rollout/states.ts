@@ -1,16 +1,14 @@
 import type { InstanceState } from "../../api/types";
-import type { Shape } from "../../parts/mark";
+import type { Tone } from "../../ui/status";
 
-/** How each state is drawn, in the order in which they are counted. */
-export const SHAPES: Record<InstanceState, Shape> = {
-  REJECTED: "refused",
-  FAILED: "refused",
-  LOST: "lost",
-  APPLIED: "has",
-  PREPARED: "half",
-  ACCEPTED: "half",
-  OFFERED: "not-yet",
-  REVERTED: "returned",
+/** The color of each state, in the order in which the states are listed. */
+export const INSTANCE_TONES: Record<InstanceState, Tone> = {
+  REJECTED: "failed",
+  FAILED: "failed",
+  LOST: "warning",
+  APPLIED: "done",
+  PREPARED: "active",
+  ACCEPTED: "active",
+  OFFERED: "idle",
+  REVERTED: "reverted",
 };
-
-export const STATES = Object.keys(SHAPES) as InstanceState[];

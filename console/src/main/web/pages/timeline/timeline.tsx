@@ -1,112 +1,92 @@
-import { api } from "../../api/http";
-import { useLive } from "../../api/live";
-import type { Coordinate, TimelineEntry } from "../../api/types";
-import { at as addresses, setQuery } from "../../parts/here";
-import { Page } from "../../parts/page";
-import { Shown } from "../../parts/shown";
-import { Time } from "../../parts/time";
+import type { Coordinate } from "../../api/types";
+import { applicationCrumbs } from "../../parts/files";
+import { at, setQuery } from "../../parts/here";
+import { useMetric, useSuggestedExpressions } from "../../parts/metrics";
+import { ValueChange } from "../../parts/values";
+import { Card } from "../../ui/card";
+import { Field } from "../../ui/fields";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Table } from "../../ui/table";
+import { Time, useNow } from "../../ui/time";
 import { t } from "../../words/words";
-import { Chart } from "./chart";
-import { SignalChart } from "./signal-chart";
+import { trimSentence } from "../policies/status";
+import { MetricChart, PeriodSelect, ValueChart, findChartStart, listValueChanges, useKeyTimeline } from "./charts";
+import { EventPill, Repeats, foldRepeats } from "./repeats";
 
-const HOURS = [1, 6, 24, 24 * 7];
-const RELEASES = ["NORMAL", "ROLLBACK", "TUNING"];
-
-/** What one key was over time, by whom and why, with what was measured below it. */
-export function TimelinePage({ at, query }: { at: Coordinate; query: URLSearchParams }) {
-  const { environment: env, application: app, cluster, file } = at;
-  const key = query.get("key") ?? "";
-  const hours = Number(query.get("hours")) || 0;
-  const timeline = useLive<{ entries: TimelineEntry[] }>(api`envs/${env}/apps/${app}/tune/timeline`, {
-    file,
-    cluster,
-    key,
-    limit: 500,
-  });
-  const crumbs = [
-    { name: env, to: addresses.environment(env) },
-    { name: app, to: addresses.application(env, app) },
-    { name: file, to: addresses.file(at, { key }) },
-    { name: key },
-  ];
+/** The values of one key over time, with who changed them and why, next to any metric. */
+export function KeyTimelinePage({ file, name, query }: { file: Coordinate; name: string; query: URLSearchParams }) {
+  const { environment: env, application: app } = file;
+  const { minutes = "1440", signal = "" } = Object.fromEntries(query);
+  const until = useNow(10_000);
+  const timeline = useKeyTimeline(file, name);
+  const since = findChartStart(timeline.value?.entries ?? [], minutes, until);
+  const metric = useMetric(env, app, signal, since);
+  const suggestions = useSuggestedExpressions(env, app);
   return (
-    <Page crumbs={crumbs}>
+    <Page
+      title={name}
+      crumbs={[...applicationCrumbs(env, app), { name: file.file, to: at.file(file) }]}
+      actions={<PeriodSelect minutes={minutes} />}
+    >
       <Shown of={timeline}>
-        {({ entries }) => {
-          const until = Date.now();
-          const oldest = Date.parse(entries[0]?.time ?? new Date(until).toISOString());
-          const since = hours ? until - hours * 3_600_000 : Math.min(oldest, until - 60_000);
-          return (
-            <>
-              <div class="choices">
-                {HOURS.map((each) => (
-                  <button
-                    type="button"
-                    class="plain"
-                    key={each}
-                    aria-pressed={each === hours}
-                    onClick={() => setQuery({ hours: String(each) })}
-                  >
-                    {t.last(each)}
-                  </button>
-                ))}
-                <button
-                  type="button"
-                  class="plain"
-                  aria-pressed={hours === 0}
-                  onClick={() => setQuery({ hours: undefined })}
-                >
-                  {t.everything}
-                </button>
+        {({ entries }) => (
+          <>
+            <Card>
+              <ValueChart name={name} entries={entries} since={since} until={until} />
+              {signal && (
+                <MetricChart
+                  metric={metric}
+                  expression={signal}
+                  since={since}
+                  until={until}
+                  marks={listValueChanges(entries)}
+                />
+              )}
+              <div class="pager">
+                <Field
+                  class="code"
+                  label={t.compareWithMetric}
+                  suggestions={suggestions}
+                  initial={signal}
+                  onChange={(event) => setQuery({ signal: event.currentTarget.value })}
+                />
               </div>
-              <Chart entries={entries} since={since} until={until} />
-              <SignalChart env={env} app={app} expression={query.get("signal") ?? ""} since={since} until={until} />
-              <Entries at={at} entries={entries.filter((each) => Date.parse(each.time) >= since)} query={query} />
-            </>
-          );
-        }}
+            </Card>
+            <Card>
+              <Table
+                rows={foldRepeats(entries.toReversed(), ({ what, text }) =>
+                  what in t.decisionOutcomes ? trimSentence(text) : undefined,
+                )}
+                empty={t.nothingThen}
+                columns={[
+                  { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
+                  { title: t.value, cell: ({ value }) => <ValueChange after={value} /> },
+                  { title: t.author, cell: ({ by }) => by },
+                  {
+                    title: t.details,
+                    kind: "text",
+                    cell: (entry) => (
+                      <>
+                        <EventPill what={entry.what} /> {trimSentence(entry.text)}
+                        <Repeats {...entry} />
+                      </>
+                    ),
+                  },
+                  {
+                    title: t.release,
+                    kind: "narrow",
+                    cell: ({ what, number }) =>
+                      ["NORMAL", "ROLLBACK", "TUNING"].includes(what) && (
+                        <a href={at.file(file, { tab: "releases", to: number })}>r{number}</a>
+                      ),
+                  },
+                ]}
+              />
+            </Card>
+          </>
+        )}
       </Shown>
     </Page>
-  );
-}
-
-/** What happened, newest first; releases by people, and what policies decided. */
-function Entries({ at, entries, query }: { at: Coordinate; entries: TimelineEntry[]; query: URLSearchParams }) {
-  const hidden = (query.get("without") ?? "").split(",");
-  const kind = (each: TimelineEntry) =>
-    each.what === "TUNING" || each.by.startsWith("policy") ? "policies" : "people";
-  const shown = entries.filter((each) => !hidden.includes(kind(each))).reverse();
-  const toggle = (name: string) => () => {
-    const next = hidden.includes(name) ? hidden.filter((each) => each !== name) : [...hidden, name];
-    setQuery({ without: next.filter(Boolean).join(",") });
-  };
-  return (
-    <>
-      <fieldset class="choices">
-        <legend>{t.show}</legend>
-        {(["people", "policies"] as const).map((name) => (
-          <label key={name}>
-            <input type="checkbox" checked={!hidden.includes(name)} onChange={toggle(name)} />
-            {t[name]}
-          </label>
-        ))}
-      </fieldset>
-      {shown.length === 0 && <p class="empty">{t.nothingThen}</p>}
-      <ul class="rows">
-        {shown.map((each) => (
-          <li key={`${each.time} ${each.number}`}>
-            <Time at={each.time} />
-            <span>{each.by}</span>
-            {each.value !== undefined && <ins class="code value">{each.value}</ins>}
-            <span class="grow">{each.text}</span>
-            {RELEASES.includes(each.what) ? (
-              <a href={addresses.file(at, { tab: "releases", to: each.number })}>r{each.number}</a>
-            ) : (
-              <small>{each.what}</small>
-            )}
-          </li>
-        ))}
-      </ul>
-    </>
   );
 }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Who sent a request.
@@ -70,6 +71,16 @@ public record Principal(
     /** What it may do to files, as it was granted. */
     public List<Grant> grants() {
         return rights.grants();
+    }
+
+    /** Returns this caller with only its permissions to read files, so that every secret is masked. */
+    public Principal toMaskedReader() {
+        List<Grant> reading = grants().stream()
+                .filter(each -> each.includes(Verb.READ))
+                .map(each -> new Grant(each.environment(), each.application(), each.file(), Set.of(Verb.READ)))
+                .toList();
+        return new Principal(
+                name, role, tokenId, expiresMillis, new FilePermissions(reading), groups, rightsRevision, keyGrants);
     }
 
     public boolean may(Permission permission) {

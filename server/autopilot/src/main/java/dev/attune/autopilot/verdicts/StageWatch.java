@@ -219,9 +219,24 @@ final class StageWatch {
             guards.stream()
                     .filter(guard -> guard.guard().name().equals(each.guard()))
                     .findFirst()
-                    .ifPresent(guard -> tile.put("margin", guard.guard().margin()));
+                    .ifPresent(guard -> describe(tile, guard));
         }
         return json;
+    }
+
+    private static void describe(ObjectNode tile, GuardSpec spec) {
+        tile.put("margin", spec.guard().margin());
+        if (spec instanceof GuardSpec.Level level) {
+            ObjectNode metric = tile.putObject("metric")
+                    .put("expression", level.expression().text())
+                    .put("scale", spec.guard().scale().name().toLowerCase(Locale.ROOT));
+            number(metric, "limit", spec.guard().limit());
+        } else if (spec instanceof GuardSpec.Events counted) {
+            String total = counted.exposure() == null ? "" : " / rate(" + counted.exposure() + ", 1m)";
+            tile.putObject("metric")
+                    .put("expression", "rate(" + counted.events() + ", 1m)" + total)
+                    .put("scale", "ratio");
+        }
     }
 
     private static void number(ObjectNode tile, String name, double value) {

@@ -1,5 +1,7 @@
 package dev.attune.centre.files;
 
+import dev.attune.access.FilePermissions;
+import dev.attune.access.Verb;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.release.FileKeys;
@@ -38,6 +40,20 @@ final class ApplicationListings {
                 .thenCompose(now -> now.revision() == known.listing.revision()
                         ? CompletableFuture.completedFuture(known.listing)
                         : read(name, ReadLevel.atLeast(now.revision())));
+    }
+
+    /** Reads the deleted files that these permissions cover. They are not cached. */
+    CompletableFuture<FileListing> readDeleted(
+            FilePermissions permissions, String environment, String application, ReadLevel level) {
+        return reads.found(Operation.Range.of(FileKeys.pointers(environment, application)), level)
+                .thenApply(read -> {
+                    List<FileListing.Entry> files = read.keyValues().stream()
+                            .map(each -> new FileListing.Entry(
+                                    FileKeys.parse(each.key()).file(), Pointer.decode(each)))
+                            .filter(each -> each.pointer().isDeleted() && permissions.allows(Verb.READ, each.file()))
+                            .toList();
+                    return new FileListing(read.revision(), files);
+                });
     }
 
     private CompletableFuture<FileListing> read(Application name, ReadLevel level) {

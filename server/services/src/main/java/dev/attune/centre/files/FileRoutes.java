@@ -93,6 +93,7 @@ public final class FileRoutes implements Routes {
     private void mountListingsAndHistory(RouteTable table) {
         table.add(reading(Route.get(FILES, Permission.READ, "listFiles", this::list))
                 .query("cluster", "only files of this cluster")
+                .query("deleted", "true: the deleted files instead of the current ones")
                 .needs(Verb.READ)
                 .returns(200, FileList.class)
                 .summary("The files of an application in all clusters, without their texts."));
@@ -266,9 +267,11 @@ public final class FileRoutes implements Routes {
         String environment = FileRequests.name("environment", request.path("env"));
         String application = FileRequests.name("application", request.path("app"));
         Optional<String> cluster = request.query("cluster");
-        return files.list(request.principal(), environment, application, ReadLevel.of(request))
-                .thenApply(listing ->
-                        Reply.json(200, FileJson.listing(listing, cluster)).revision(listing.revision()));
+        var found = request.queryFlag("deleted")
+                ? files.listDeleted(request.principal(), environment, application, ReadLevel.of(request))
+                : files.list(request.principal(), environment, application, ReadLevel.of(request));
+        return found.thenApply(
+                listing -> Reply.json(200, FileJson.listing(listing, cluster)).revision(listing.revision()));
     }
 
     private CompletableFuture<Reply> page(Request request) {

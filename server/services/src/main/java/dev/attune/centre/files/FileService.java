@@ -309,6 +309,13 @@ public final class FileService {
         });
     }
 
+    /** Returns the deleted files of an application that the caller may see. */
+    public CompletableFuture<FileListing> listDeleted(
+            Principal caller, String environment, String application, ReadLevel level) {
+        caller.require(Permission.KNOWN);
+        return listings.readDeleted(caller.rights(), environment, application, level);
+    }
+
     /** The files of an application that the caller may see. */
     public CompletableFuture<FileListing> list(
             Principal caller, String environment, String application, ReadLevel level) {

@@ -39,6 +39,7 @@ public final class EffectiveRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(FileRequests.asInstance(Route.get(
                         "/api/v1/envs/{env}/apps/{app}/effective", Permission.READ, "effective", this::effective))
+                .query("secrets", "mask: masks secrets for every caller")
                 .needs(Verb.READ)
                 .returns(200, EffectiveResponse.class)
                 .headers(ApiHeader.REVISION)
@@ -46,7 +47,11 @@ public final class EffectiveRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> effective(Request request) {
-        return subscriptions.effective(request.principal(), FileRequests.instance(request), found -> findTuned(
+        Optional<String> secrets = request.query("secrets");
+        if (!secrets.orElse("mask").equals("mask"))
+            throw FileRequests.invalid("secrets: not understood (expected: mask)");
+        Principal reader = secrets.isPresent() ? request.principal().toMaskedReader() : request.principal();
+        return subscriptions.effective(reader, FileRequests.instance(request), found -> findTuned(
                         request.principal(), found)
                 .thenApply(tuned -> Reply.json(200, toResponse(found, tuned)).revision(found.revision())));
     }

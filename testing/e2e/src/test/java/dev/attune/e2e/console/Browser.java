@@ -5,285 +5,276 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Dialog;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
 import dev.attune.harness.junit.ToolProbe;
-import dev.attune.harness.process.ProcessLauncher;
-import dev.attune.harness.process.RunningProcess;
-import dev.attune.harness.rest.RestClient;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** A headless Chromium that is used as a person would, by mouse and keys; it counts both, and keeps what went wrong. */
+/** Uses the console through Playwright as a person would. Counts clicks and key presses, and collects script errors. Not thread-safe. */
 final class Browser implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final int CONTROL = 2;
+    private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Where the middle of the shown, uncovered element with a name lies; null when there is none. */
-    private static final String FIND =
+    private static final String FIND_BARRIERS =
             """
-            (name => {
-              const named = each => [each.innerText, each.ariaLabel, each.placeholder]
-                .some(text => text?.trim().replace(/\\s+/g, " ").startsWith(name));
-              for (const each of document.querySelectorAll("button, a, input, label, [role=option]")) {
-                if (!named(each) || each.disabled || !each.checkVisibility()) continue;
-                each.scrollIntoView({ block: "nearest" });
-                // The first line of a link that goes on in the next: between the lines there is nothing to click on.
-                const box = each.getClientRects()[0];
-                const at = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-                const top = document.elementFromPoint(at.x, at.y);
-                if (top && (each.contains(top) || top.contains(each))) return at;
-              }
-              return null;
-            })(%s)""";
-
-    /** What breaks the rules of WCAG 2.2 AA, each with where it stands. */
-    private static final String BARRIERS =
-            """
-            axe.run({ runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"] }).then(found =>
-              found.violations.flatMap(rule =>
-                rule.nodes.map(each => rule.id + ": " + each.target.join(" ") + " " + each.any.map(one => one.message))))
+            axe.run({ runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"], resultTypes: ["violations"] })
+                .then(found => found.violations.flatMap(rule =>
+                    rule.nodes.map(each => rule.id + ": " + each.target.join(" ") + " " + each.any.map(one => one.message))))
             """;
 
-    private final RunningProcess process;
-    private final String console;
-    private final DevTools tools;
-    private final List<String> troubles = new CopyOnWriteArrayList<>();
+    private static final String READ_SELECTION =
+            """
+            (field => field.shadowRoot?.getSelection().toString() ?? field.value?.slice(field.selectionStart, field.selectionEnd))
+                (document.activeElement)""";
+
+    private final Playwright playwright;
+    private final BrowserContext context;
+    private final Page page;
+    private final String server;
+    private final List<String> troubles = new ArrayList<>();
     private int clicks;
 
-    private Browser(RunningProcess process, URI page, String console) {
-        this.process = process;
-        this.console = console;
-        this.tools = new DevTools(page, this::heard);
-        for (String domain : List.of("Page", "Runtime", "Log", "Network")) tools.call(domain + ".enable", Map.of());
+    private Browser(Playwright playwright, BrowserContext context, String server) {
+        this.playwright = playwright;
+        this.context = context;
+        this.page = context.pages().get(0);
+        this.server = server;
+        context.setDefaultTimeout((double) TIMEOUT.toMillis());
+        page.onDialog(Dialog::accept);
+        page.onPageError(troubles::add);
+        page.onConsoleMessage(message -> {
+            // Error responses of the API are expected in many tests.
+            if (message.type().equals("error") && !message.text().startsWith("Failed to load resource"))
+                troubles.add(message.text());
+        });
+        page.onRequest(request -> {
+            if (request.url().startsWith("http") && !request.url().startsWith(server))
+                troubles.add("request to another host: " + request.url());
+        });
     }
 
-    /** Starts a browser for the console at this address. */
-    static Browser start(Path profile, String console) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                ToolProbe.browser(),
-                "--headless=new",
-                "--remote-debugging-port=0",
-                "--user-data-dir=" + profile,
-                "--window-size=1280,800",
-                "--lang=en-GB",
-                "--no-first-run",
-                "--disable-gpu",
-                "--disable-quic",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "about:blank"));
-        // Chromium refuses to start as root with its sandbox.
-        if ("root".equals(System.getProperty("user.name"))) command.add("--no-sandbox");
-        RunningProcess process = ProcessLauncher.of(command)
-                .output(profile.resolveSibling("browser.log"))
-                .start();
+    /** Starts the installed browser for the server at this address. */
+    static Browser start(Path profile, String server) {
+        Playwright playwright = Playwright.create(new Playwright.CreateOptions()
+                .setEnv(Map.of(
+                        "PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD",
+                        "1",
+                        "PLAYWRIGHT_NODEJS_PATH",
+                        findProgram("node").toString())));
         try {
-            // The port file and the first page appear some time after the start.
-            URI page = await("the browser's first page")
-                    .atMost(TIMEOUT)
-                    .failFast(() -> assertThat(process.isAlive())
-                            .as(process.lastLines())
-                            .isTrue())
-                    .ignoreExceptions()
-                    .until(() -> findPage(profile), found -> true);
-            return new Browser(process, page, console);
-        } catch (RuntimeException | AssertionError e) {
-            process.kill();
+            var options = new BrowserType.LaunchPersistentContextOptions()
+                    .setExecutablePath(findProgram(ToolProbe.browser()))
+                    .setArgs(List.of("--disable-gpu", "--disable-quic"))
+                    .setLocale("en-GB")
+                    .setTimezoneId("UTC")
+                    .setViewportSize(1440, 900);
+            return new Browser(playwright, playwright.chromium().launchPersistentContext(profile, options), server);
+        } catch (RuntimeException e) {
+            playwright.close();
             throw e;
         }
     }
 
-    private static URI findPage(Path profile) throws IOException, InterruptedException {
-        String port = Files.readAllLines(profile.resolve("DevToolsActivePort")).get(0);
-        for (JsonNode target : RestClient.of("127.0.0.1:" + port).json("GET", "/json/list", ""))
-            if (target.path("type").asText().equals("page"))
-                return URI.create(target.path("webSocketDebuggerUrl").asText());
-        throw new IOException("the browser has no page");
+    private static Path findProgram(String name) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(folder -> Path.of(folder).resolve(name))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElse(Path.of(name));
     }
 
-    private void heard(String event, JsonNode what) {
-        switch (event) {
-            case "Runtime.exceptionThrown" ->
-                troubles.add(what.path("exceptionDetails").toString());
-            case "Log.entryAdded" -> {
-                JsonNode entry = what.path("entry");
-                // A refusal of the API is what some tests are about.
-                boolean refusal = entry.path("source").asText().equals("network");
-                if (entry.path("level").asText().equals("error") && !refusal) troubles.add(entry.toString());
-            }
-            case "Network.requestWillBeSent" -> {
-                String url = what.path("request").path("url").asText();
-                if (!url.startsWith(console) && !url.startsWith("data:")) troubles.add("asks another host: " + url);
-            }
-            default -> {}
-        }
+    Page page() {
+        return page;
     }
 
-    /** Opens a page, as somebody who has it before them; what was counted and kept is forgotten. */
+    /** Loads a page, and starts to count clicks again. */
     void open(String path) {
-        tools.call("Page.navigate", Map.of("url", console + "/console/" + path));
+        page.navigate(server + "/console/" + path);
         clicks = 0;
-        troubles.clear();
     }
 
-    /** Goes to another page as a link of the console does, without loading everything anew. */
+    /** Goes to a page as a link of the console does, without loading the scripts again. */
     void turnTo(String path) {
-        run("history.pushState(null, '', %s); dispatchEvent(new PopStateEvent('popstate'))"
-                .formatted(quoted("/console/" + path)));
+        page.evaluate(
+                "path => { history.pushState(null, '', path); dispatchEvent(new PopStateEvent('popstate')); }",
+                "/console/" + path);
     }
 
-    /** Has the page reach nobody, as when the node is gone, or everybody again. */
     void cutOff(boolean offline) {
-        tools.call(
-                "Network.emulateNetworkConditions",
-                Map.of("offline", offline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
+        context.setOffline(offline);
     }
 
-    /** What keeps people from using the page who see, hear or move otherwise, as far as axe finds it. */
+    /** Returns the accessibility violations that axe finds. */
     List<String> barriers() throws IOException {
         if (!run("typeof axe === 'object'").asBoolean())
             try (InputStream script = Browser.class.getResourceAsStream("/axe.min.js")) {
-                run(new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8));
+                run(new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8) + ";true");
             }
         List<String> found = new ArrayList<>();
-        run(BARRIERS).forEach(each -> found.add(each.asText()));
+        run(FIND_BARRIERS).forEach(each -> found.add(each.asText()));
         return found;
     }
 
-    /** Clicks on what is named so, once it is there and stands still. */
+    /** Returns the first control whose text, label or title starts with the name. An open dialog hides the page. */
+    Locator find(String name) {
+        Pattern start = startingWith(name);
+        return front().locator("button, a, label.checkbox")
+                .filter(new Locator.FilterOptions().setHasText(start))
+                .or(front().locator("button").and(page.getByLabel(start).or(page.getByTitle(start))))
+                .first();
+    }
+
+    private Locator front() {
+        return page.locator("body, dialog[open]").last();
+    }
+
+    private static Pattern startingWith(String text) {
+        return Pattern.compile("^\\s*" + text.replaceAll("[/.*+?^$(){}|\\[\\]\\\\]", "\\\\$0"));
+    }
+
     void click(String name) {
-        String find = FIND.formatted(quoted(name));
-        JsonNode at = await("to click on: " + name)
-                .atMost(TIMEOUT)
-                .until(() -> run(find), found -> found.has("x") && found.equals(run(find)));
-        for (String type : List.of("mousePressed", "mouseReleased"))
-            tools.call(
-                    "Input.dispatchMouseEvent",
-                    Map.of("type", type, "x", at.get("x"), "y", at.get("y"), "button", "left", "clickCount", 1));
+        find(name).click();
         clicks++;
     }
 
-    /** Presses a key, with Control when it is written so: {@code Control+k}. */
+    /** Clicks the button in the table row that contains the text. */
+    void clickInRow(String text, String button) {
+        front().locator("tr")
+                .filter(new Locator.FilterOptions().setHasText(text))
+                .getByText(button, new Locator.GetByTextOptions().setExact(true))
+                .first()
+                .click();
+        clicks++;
+    }
+
+    /** Submits the open dialog, and waits until it has closed. */
+    void confirm(String button) {
+        front().locator("[type=submit]")
+                .filter(new Locator.FilterOptions().setHasText(button))
+                .click();
+        clicks++;
+        holds("!document.querySelector('dialog')");
+    }
+
+    /** Reviews the open draft and releases it. */
+    void release() {
+        click("Review and release");
+        confirm("Release to");
+    }
+
+    void fill(String label, String text) {
+        front().getByLabel(startingWith(label))
+                .and(page.locator("input, textarea"))
+                .first()
+                .fill(text);
+        clicks++;
+    }
+
+    /** Presses a key, such as {@code Control+k}. */
     void press(String keys) {
-        boolean control = keys.startsWith("Control+");
-        String key = control ? keys.substring("Control+".length()) : keys;
-        int code = key.equals("Enter") ? 13 : Character.toUpperCase(key.charAt(0));
-        int modifiers = control ? CONTROL : 0;
-        String text = control ? "" : key.equals("Enter") ? "\r" : key;
-        tools.call(
-                "Input.dispatchKeyEvent",
-                Map.of(
-                        "type",
-                        "keyDown",
-                        "key",
-                        key,
-                        "windowsVirtualKeyCode",
-                        code,
-                        "modifiers",
-                        modifiers,
-                        "text",
-                        text));
-        tools.call(
-                "Input.dispatchKeyEvent",
-                Map.of("type", "keyUp", "key", key, "windowsVirtualKeyCode", code, "modifiers", modifiers));
+        page.keyboard().press(keys);
         clicks++;
     }
 
-    /** Writes where the cursor is. */
+    /** Types at the cursor. */
     void write(String text) {
-        tools.call("Input.insertText", Map.of("text", text));
+        page.keyboard().insertText(text);
     }
 
-    /** Waits until the page shows a text. */
     void sees(String text) {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(text()).contains(text));
+        await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(text()).contains(text));
     }
 
-    /** What the page shows, with single spaces. */
+    /** Returns the visible text, with single spaces. */
     String text() {
-        return run("document.body.innerText").asText().replaceAll("\\s+", " ");
+        return page.locator("body").innerText().replaceAll("\\s+", " ");
     }
 
     /** Waits until an expression in the page is true. */
     void holds(String condition) {
-        await(condition).atMost(TIMEOUT).until(() -> run(condition).asBoolean());
+        await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(run(condition).asBoolean())
+                        .as(() -> condition + " on the page: " + text())
+                        .isTrue());
     }
 
-    /** Has the console look like this from the next page on. */
+    /** Waits until exactly this text is selected in the focused field or editor. */
+    void awaitSelection(String text) {
+        holds(READ_SELECTION + " === " + JSON.valueToTree(text));
+    }
+
+    /** Replaces all that the browser has stored with these preferences, from the next page load on. */
     void prefer(String language, String theme) {
-        run("localStorage.setItem('attune.preferences', JSON.stringify({ language: '%s', theme: '%s' }))"
-                .formatted(language, theme));
+        page.evaluate(
+                "chosen => { localStorage.clear(); localStorage.setItem('attune.preferences', JSON.stringify(chosen)); }",
+                Map.of("language", language, "theme", theme));
     }
 
-    /** Says who uses it, when it is asked. */
+    /** Logs in as soon as the page asks. */
     void enter(String token) {
-        sees("Log in to Attune");
-        write(token);
+        page.locator("[name=token]").fill(token);
         press("Enter");
-        holds("!document.querySelector('dialog')");
+        holds("!document.querySelector('[name=token]')");
     }
 
-    /** Comes back to this tab, once another one was opened. */
+    /** Returns to this tab after it has opened another one. */
     void toFront() {
-        await().atMost(TIMEOUT)
-                .until(() -> Collections.frequency(
-                                tools.call("Target.getTargets", Map.of()).findValuesAsText("type"), "page")
-                        > 1);
-        tools.call("Page.bringToFront", Map.of());
+        context.waitForCondition(() -> context.pages().size() > 1);
+        page.bringToFront();
     }
 
-    /** Forgets who uses it. */
+    /** Drops the session's cookie. */
     void forget() {
-        tools.call("Network.clearBrowserCookies", Map.of());
+        context.clearCookies();
     }
 
-    /** Has the page do something; returns what comes of it. */
     JsonNode run(String script) {
-        return tools.call("Runtime.evaluate", Map.of("expression", script, "returnByValue", true, "awaitPromise", true))
-                .path("result")
-                .path("value");
+        return JSON.valueToTree(page.evaluate(script));
     }
 
-    private static String quoted(String text) {
-        return new ObjectMapper().valueToTree(text).toString();
-    }
-
-    /** How often a key or the mouse was pressed since the page was opened. */
+    /** Returns the clicks and key presses since the page was loaded. */
     int clicks() {
         return clicks;
     }
 
-    /** Script errors, refusals of the content security policy, and calls to other hosts since the page was opened. */
+    /** Returns the script errors, security policy violations and requests to other hosts since the last call. */
     List<String> troubles() {
-        return List.copyOf(troubles);
+        List<String> found = List.copyOf(troubles);
+        troubles.clear();
+        return found;
     }
 
-    /** Keeps what the page looks like. */
-    void picture(Path file) throws IOException {
-        JsonNode shot = tools.call("Page.captureScreenshot", Map.of("format", "png"));
-        Files.write(file, Base64.getDecoder().decode(shot.path("data").asText()));
+    void picture(Path file) {
+        page.screenshot(new Page.ScreenshotOptions().setPath(file));
     }
 
     @Override
     public void close() {
-        tools.close();
-        // Stopped, not killed: the browser waits for its children, which write to the profile that is removed next.
-        try {
-            process.stop(TIMEOUT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        try (playwright) {
+            context.close();
         }
     }
 }

@@ -8,21 +8,17 @@ import dev.attune.harness.junit.Needs;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.testkit.TestServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Prints how fast the console is at the sizes it is made for. Runs only when named: {@code -Dit.test=ConsoleBenchmark}. */
-@Needs(Needs.BROWSER)
-class ConsoleBenchmark {
+@Needs({"node", Needs.BROWSER})
+class ConsoleBenchmark extends ConsoleFixture {
     private static final int FILES = 10_000;
     private static final int INSTANCES = 10_000;
     private static final int AT_ONCE = 500;
@@ -80,24 +76,6 @@ class ConsoleBenchmark {
               look();
             })""";
 
-    @TempDir
-    private static Path directory;
-
-    @AutoClose
-    private static TestServer server;
-
-    @AutoClose
-    private static Browser browser;
-
-    @BeforeAll
-    static void start() throws Exception {
-        server = TestServer.start();
-        browser = Browser.start(directory.resolve("profile"), "http://" + server.endpoint());
-        browser.open("");
-        browser.enter(server.token());
-        browser.prefer("en", "light");
-    }
-
     private static void print(String what, double figure) {
         System.out.printf(Locale.ROOT, "console: %s: %.0f%n", what, figure);
     }
@@ -113,7 +91,7 @@ class ConsoleBenchmark {
             running.clear();
         }
         browser.open("");
-        browser.sees("Cluster healthy");
+        browser.sees("1 of 1 server healthy");
         print("first paint, ms", browser.run(FIRST_PAINT).asDouble());
         print("usable, ms", browser.run(USABLE).asDouble());
 
@@ -135,7 +113,7 @@ class ConsoleBenchmark {
         server.put("prod", "large", "large.yaml", text.toString());
         server.put("prod", "large", "large.yaml", text.toString().replace("00: value", "00: another"));
         browser.open("");
-        browser.sees("Cluster healthy");
+        browser.sees("1 of 1 server healthy");
 
         print("difference of a file of 500 KB, ms", browser.run(DIFFERENCE).asDouble());
     }
@@ -155,12 +133,14 @@ class ConsoleBenchmark {
                 clients.get(clients.size() - 1).config(InstanceSpec.of("fleet-" + i, "prod", "fleet"));
             }
             browser.open("envs/prod/apps/fleet/files/application.yaml?key=size");
-            browser.holds("document.querySelector('.editor')?.shadowRoot?.getSelection()?.toString() === '1'");
+            browser.awaitSelection("1");
             browser.run(WATCH_DRAWING);
             browser.write("2");
-            browser.sees("Reaches 10,000 instances.");
-            browser.click("Release to prod");
-            await().atMost(Duration.ofMinutes(2)).until(() -> browser.text().contains("has it 10,000"));
+            browser.press("Enter");
+            browser.sees("Affects 10,000 instances");
+            browser.release();
+            await().pollInSameThread().atMost(Duration.ofMinutes(2)).until(() -> browser.text()
+                    .contains("Applied 10,000"));
 
             double slowest = 0;
             for (var each : browser.run("drawn")) slowest = Math.max(slowest, each.asDouble());

@@ -7,42 +7,19 @@ import dev.attune.harness.junit.Needs;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.testkit.TestServer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that pages stay small however much data there is. {@link ConsoleBenchmark} measures their speed. */
-@Needs(Needs.BROWSER)
-class ConsoleLimitsIT {
+@Needs({"node", Needs.BROWSER})
+class ConsoleLimitsIT extends ConsoleFixture {
     private static final int FILES = 2_000;
     private static final int INSTANCES = 1_000;
     private static final int AT_ONCE = 500;
-
-    @TempDir
-    private static Path directory;
-
-    @AutoClose
-    private static TestServer server;
-
-    @AutoClose
-    private static Browser browser;
-
-    @BeforeAll
-    static void start() throws Exception {
-        server = TestServer.start();
-        browser = Browser.start(directory.resolve("profile"), "http://" + server.endpoint());
-        browser.open("");
-        browser.enter(server.token());
-        browser.prefer("en", "light");
-    }
 
     @Test
     void searchAmongManyFiles_drawsOnlySomeHits() {
@@ -55,7 +32,7 @@ class ConsoleLimitsIT {
             running.clear();
         }
         browser.open("");
-        browser.sees("Cluster healthy");
+        browser.sees("1 of 1 server healthy");
 
         browser.press("Control+k");
         browser.holds("document.activeElement.type === 'search'");
@@ -89,16 +66,15 @@ class ConsoleLimitsIT {
         server.put("prod", "widest", "widest.properties", text.replace("before", "after"));
 
         browser.open("envs/prod/apps/widest/files/widest.properties");
-        browser.click("Show more (49,000 left)");
-        browser.holds("document.querySelectorAll('.keys li span').length === 2000");
-        browser.click("Find a key");
-        browser.write("key-49999");
-        browser.holds("document.querySelector('.keys ul').innerText.startsWith('key-49999')");
+        browser.click("Show more (49,900 left)");
+        browser.holds("document.querySelectorAll('.keys tbody tr').length === 200");
+        browser.fill("Filter keys", "key-49999");
+        browser.holds("document.querySelector('.keys tbody code').innerText === 'key-49999'");
 
         browser.open("envs/prod/apps/widest/files/widest.properties?tab=releases&from=1&to=2");
         browser.sees("Show more (99,000 left)");
         browser.click("Compare the values too");
-        browser.holds("document.querySelectorAll('.values code').length === 1000");
+        browser.holds("document.querySelectorAll('.values code').length === 100");
         browser.holds("document.querySelectorAll('.difference tr').length === 1000");
     }
 
@@ -112,11 +88,12 @@ class ConsoleLimitsIT {
                 .build()) {
             for (int i = 0; i < INSTANCES; i++) client.config(InstanceSpec.of("fleet-" + i, "prod", "fleet"));
             browser.open("envs/prod/apps/fleet/files/application.yaml?key=size");
-            browser.holds("document.querySelector('.editor')?.shadowRoot?.getSelection()?.toString() === '1'");
+            browser.awaitSelection("1");
             browser.write("2");
-            browser.sees("Reaches 1,000 instances.");
-            browser.click("Release to prod");
-            browser.sees("has it 1,000");
+            browser.press("Enter");
+            browser.sees("Affects 1,000 instances");
+            browser.release();
+            browser.sees("Applied 1,000");
             browser.holds("document.querySelector('.grid') !== null");
             assertThat(browser.run("document.querySelectorAll('*').length").asInt())
                     .isLessThan(INSTANCES);

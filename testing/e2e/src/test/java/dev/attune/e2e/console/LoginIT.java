@@ -122,7 +122,7 @@ final class LoginIT {
     }
 
     @Test
-    @Needs(Needs.BROWSER)
+    @Needs({"node", Needs.BROWSER})
     void console_comesBackToItsPage_andKeepsATextOverTheEndOfASession() throws Exception {
         try (Browser browser = Browser.start(directory.resolve("profile"), node.address())) {
             browser.open("envs/prod/apps/orders/files/application.yaml?key=size");
@@ -134,7 +134,7 @@ final class LoginIT {
 
             nextIs(Map.of("email", "sre@example.org", "groups", "sre"));
             browser.click("Log in at");
-            browser.holds("document.querySelector('.editor')?.shadowRoot?.getSelection()?.toString() === '1'");
+            browser.awaitSelection("1");
             browser.write("4711");
 
             browser.forget();
@@ -142,7 +142,7 @@ final class LoginIT {
             browser.click("Log in at");
             browser.toFront();
             browser.holds("!document.querySelector('dialog')");
-            browser.click("Release to prod");
+            browser.release();
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
                             node.get("/api/v1/envs/prod/apps/orders/files/application.yaml", cluster.token()))
                     .contains("4711"));

@@ -1,23 +1,24 @@
 package dev.attune.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.attune.client.config.Config;
 import dev.attune.harness.junit.Needs;
-import dev.attune.testkit.TestServer;
+import dev.attune.harness.node.ServerCluster;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes the manual's screenshots into {@code target/pictures}, and checks that those in the manual still look alike. */
-@Needs(Needs.BROWSER)
+/** Visits every page with a company's data. Takes the manual's screenshots into {@code target/pictures}, and checks that those in the manual still look alike. */
+@Needs({"node", Needs.BROWSER})
 class ManualPicturesIT {
     private static final Path FOLDER = Path.of("target", "pictures");
     private static final Path MANUAL = Path.of("../../docs/pictures");
@@ -26,64 +27,136 @@ class ManualPicturesIT {
     /** Mean difference in brightness of the tiles, out of 255. A reworded label stays far below it; another page is above it. */
     private static final double DIFFERENCE_MAX = 2;
 
-    private static final int INSTANCES = 12;
+    private static final String FILE = "envs/prod/apps/orders/files/application.yaml";
+    private static final String POLICY = "envs/prod/apps/payments/policies/db-pool";
+    private static final String ROLLOUT = "envs/prod/rollouts/1";
+    private static final String LOADED =
+            "document.querySelector('main') !== null && !document.querySelector('.waiting, .trouble, [aria-busy=true]')";
 
-    /** What differs each time: moments, and the cursor. */
-    private static final String STILL =
-            """
-            document.activeElement?.blur();
-            for (const each of document.querySelectorAll("time"))
-              each.textContent = each.textContent.endsWith("ago") ? "2 min ago" : "02:58:11";
-            """;
-
-    private static final String TEXT =
-            """
-            http:
-              timeout: 3s
-              retries: 2
-            pool:
-              size: 12   # connections
-              idle: 4
-            queue:
-              size: 256
-            """;
+    private static final List<String> PAGES = List.of(
+            "",
+            "start",
+            "envs/prod",
+            "envs/prod/flags",
+            "compare?left=staging/orders&right=prod/orders",
+            "envs/prod/changes",
+            "envs/prod/rollouts",
+            "envs/prod/policies",
+            POLICY,
+            POLICY + "/decisions/1",
+            "envs/prod/instances",
+            "envs/prod/notifications",
+            "envs/prod/settings",
+            "envs/prod/apps/orders",
+            "envs/prod/apps/orders?tab=unused",
+            FILE,
+            FILE + "?view=text",
+            FILE + "?tab=releases&from=1&to=2",
+            FILE + "?tab=gray",
+            FILE + "?tab=overlays",
+            FILE + "?tab=settings",
+            "envs/prod/apps/orders/timeline",
+            "envs/prod/apps/orders/timeline?file=application.yaml&key=db.pool-size",
+            "search?q=edge",
+            "cluster",
+            "admin",
+            "admin?tab=groups",
+            "audit?target=prod/orders",
+            "nowhere");
 
     @Test
-    void aRelease_fromTheTextToTheTimeline(@TempDir Path directory) throws Exception {
-        Files.createDirectories(FOLDER);
-        List<Config> instances = new ArrayList<>();
-        try (TestServer server = TestServer.start();
-                Browser browser = Browser.start(directory.resolve("profile"), "http://" + server.endpoint())) {
-            server.put("staging", "orders", "application.yaml", TEXT);
-            server.put("prod", "billing", "application.yaml", "currency: EUR\n");
-            server.put("prod", "orders", "application.yaml", TEXT.replace("12 ", "8 "));
-            server.put("prod", "orders", "application.yaml", TEXT);
-            for (int i = 1; i <= INSTANCES; i++) instances.add(server.config("orders-" + i, "prod", "orders"));
-            browser.open("");
-            browser.enter(server.token());
-            browser.prefer("en", "light");
+    void everyPage_isAccessible_fitsAPhone_andLooksAsInTheManual(@TempDir Path directory) throws Exception {
+        try (ServerCluster cluster = ServerCluster.prepare(1, directory)) {
+            var node = cluster.servers().get(0);
+            node.add("--metric-step-ms", Integer.toString(SampleCompany.METRIC_STEP_MILLIS));
+            cluster.start();
+            try (SampleCompany company = new SampleCompany(node.endpoint(), cluster.token());
+                    Browser browser = Browser.start(directory.resolve("profile"), node.address())) {
+                List<String> pages = new ArrayList<>(PAGES);
+                pages.add("envs/prod/changes/" + company.populate());
+                browser.open("");
+                browser.enter(cluster.token());
+                List<String> findings = inspect(browser, pages);
+                startGuardedRollout(browser);
+                pages.add(ROLLOUT);
 
-            browser.open("envs/prod/apps/orders/files/application.yaml?key=pool.size");
-            browser.holds("document.querySelector('.editor')?.shadowRoot?.getSelection()?.toString() === '12'");
-            browser.write("16");
-            browser.sees("Reaches 12 instances.");
-            browser.sees("on 12 of 12");
-            take(browser, "file");
-            browser.click("Release to prod");
-            browser.sees("has it 12");
-            browser.sees("Done");
-            take(browser, "rollout");
-            browser.open("envs/prod/apps/orders/timeline");
-            browser.sees("Rollout 1");
-            take(browser, "timeline");
-            browser.open("");
-            browser.sees("Newest rollouts");
-            take(browser, "home");
-            assertThat(browser.troubles()).isEmpty();
-            compareWithTheManual();
-        } finally {
-            instances.forEach(Config::close);
+                browser.prefer("zh", "dark");
+                browser.page().setViewportSize(390, 800);
+                browser.open("");
+                findings.addAll(inspect(browser, pages));
+
+                browser.prefer("en", "light");
+                browser.page().setViewportSize(1440, 900);
+                takePictures(browser);
+                findings.addAll(inspect(browser, List.of(ROLLOUT)));
+                assertThat(findings).isEmpty();
+            }
         }
+        compareWithTheManual();
+    }
+
+    private static void startGuardedRollout(Browser browser) throws IOException {
+        browser.turnTo(FILE + "?key=http.timeout");
+        browser.awaitSelection("3s");
+        browser.write("1500ms");
+        browser.press("Enter");
+        for (String text : List.of("Affects 12 instances", "Restart needed on 12", "1500ms Not released"))
+            browser.sees(text);
+        take(browser, "file");
+        // The whole dialog must be visible for the accessibility check.
+        browser.page().setViewportSize(1440, 1400);
+        browser.click("Review and release");
+        browser.fill("Release note", "Shorter timeouts for the ledger");
+        browser.click("Staged");
+        browser.fill("Size", "2");
+        browser.fill("minutes", "30");
+        browser.click("Add guard");
+        browser.fill("Name", "latency");
+        browser.fill("Metric expression", SampleCompany.LATENCY);
+        browser.fill("Margin", "20");
+        browser.holds("document.querySelector('dialog [type=submit]:enabled') !== null");
+        browser.picture(Path.of("target", "pages", "release-dialog.png"));
+        assertThat(browser.barriers()).isEmpty();
+        // The server refuses the guard until it has enough data points.
+        await().pollInSameThread()
+                .pollInterval(Duration.ofSeconds(2))
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> {
+                    browser.click("Release to prod");
+                    browser.holds("!document.querySelector('dialog [type=submit]:disabled')");
+                    assertThat(browser.page().url()).as(browser.text()).endsWith("/rollouts/1");
+                });
+    }
+
+    private static void takePictures(Browser browser) {
+        browser.open(ROLLOUT);
+        browser.sees("Canary (mean)");
+        browser.sees("Applied 2 · Pending 10");
+        take(browser, "rollout");
+        browser.turnTo(POLICY + "?all=false");
+        browser.sees("Goal: below 50 ms");
+        browser.holds("document.querySelectorAll('.chart canvas').length === 2");
+        take(browser, "tuning");
+        browser.turnTo("");
+        browser.sees("team-search");
+        take(browser, "overview");
+    }
+
+    private static List<String> inspect(Browser browser, List<String> pages) throws IOException {
+        List<String> findings = new ArrayList<>();
+        for (String page : pages) {
+            browser.turnTo(page);
+            browser.holds(LOADED);
+            browser.picture(Path.of(
+                    "target",
+                    "pages",
+                    browser.run("innerWidth").asInt() + "-" + page.replaceAll("\\W+", "-") + ".png"));
+            Stream.concat(browser.barriers().stream(), browser.troubles().stream())
+                    .forEach(finding -> findings.add(page + ": " + finding));
+            if (browser.run("document.documentElement.scrollWidth > innerWidth").asBoolean())
+                findings.add(page + ": wider than the window");
+        }
+        return findings;
     }
 
     private static void compareWithTheManual() throws IOException {
@@ -119,8 +192,8 @@ class ManualPicturesIT {
                 / 3;
     }
 
-    private static void take(Browser browser, String name) throws IOException {
-        browser.run(STILL);
+    private static void take(Browser browser, String name) {
+        browser.holds(LOADED);
         browser.picture(FOLDER.resolve(name + ".png"));
     }
 }

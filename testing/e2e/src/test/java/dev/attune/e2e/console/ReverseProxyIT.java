@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SDK, the CLI and the console work behind a real nginx with the manual's configuration and path prefix. */
-@Needs({"nginx", Needs.BROWSER})
+@Needs({"nginx", "node", Needs.BROWSER})
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReverseProxyIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,0 +1,107 @@
+import { useMemo } from "preact/hooks";
+import { at } from "../parts/here";
+import { decodeContent, fromContentBody, toContentBody, type Content } from "../text/content";
+import { api, call, read, toProblem } from "./http";
+import { useReading, type Live } from "./live";
+import type { Coordinate, FileView } from "./types";
+
+/** A release and its content. Release 0 means that the file does not exist. */
+export interface Version extends Content {
+  release: number;
+}
+
+export const NO_FILE: Version = { release: 0, text: "", encoding: "utf-8" };
+
+/** A key as the server parsed it. The position is that of its value, counted from 1. */
+export interface KeyEntry {
+  key: string;
+  value: string;
+  secret: boolean;
+  comment: string;
+  profile: string;
+  line: number;
+  column: number;
+  endLine: number;
+  endColumn: number;
+}
+
+export interface ParsedKeys {
+  format: string;
+  keys: KeyEntry[];
+}
+
+export interface KeyEdit {
+  key: string;
+  profile?: string;
+  value?: string;
+  type?: string;
+  remove?: boolean;
+}
+
+/** Writes a file name with folders as one segment of a path. */
+export function toSegment(name: string): string {
+  return name.replaceAll("/", "~");
+}
+
+export function filePath({ environment, application, file }: Coordinate): string {
+  return api`envs/${environment}/apps/${application}/files/${toSegment(file)}`;
+}
+
+/** Returns only the address of a file that the API listed with other fields. */
+export function locate(
+  environment: string,
+  { application, cluster, file }: Omit<Coordinate, "environment">,
+): Coordinate {
+  return { environment, application, cluster, file };
+}
+
+export function fileLabel({ application, cluster, file }: Omit<Coordinate, "environment">): string {
+  return [application, ...(cluster === "default" ? [] : [cluster]), file].join(" / ");
+}
+
+export async function readVersion(file: Coordinate, release: number, signal?: AbortSignal): Promise<Version> {
+  if (release === 0) return NO_FILE;
+  const bytes = await read<Uint8Array>(filePath(file), {
+    query: { cluster: file.cluster, release },
+    raw: true,
+    signal,
+  });
+  return { ...decodeContent(bytes), release };
+}
+
+/** Returns the number of the current release, or 0 if the file does not exist. */
+export async function readCurrentRelease(file: Coordinate, signal?: AbortSignal): Promise<number> {
+  try {
+    return (await read<FileView>(filePath(file), { query: { cluster: file.cluster, brief: true }, signal })).release;
+  } catch (failure) {
+    if (toProblem(failure).code === "NOT_FOUND") return 0;
+    throw failure;
+  }
+}
+
+/** Polls the number of the current release, and downloads the content only when that number changes. */
+export function useCurrentVersion(file: Coordinate): Live<Version> {
+  const address = at.file(file);
+  const cache = useMemo(() => ({ version: NO_FILE }), [address]);
+  return useReading(address, async (signal) => {
+    const release = await readCurrentRelease(file, signal);
+    if (release !== cache.version.release) cache.version = await readVersion(file, release, signal);
+    return cache.version;
+  });
+}
+
+export function parseKeys(file: Coordinate, content: Content, signal?: AbortSignal): Promise<ParsedKeys> {
+  return call("POST", `${filePath(file)}/draft/keys`, {
+    query: { cluster: file.cluster },
+    body: toContentBody(content),
+    signal,
+  });
+}
+
+/** Has the server edit content by key. Nothing is stored. */
+export async function editKeys(file: Coordinate, content: Content, edits: KeyEdit[]): Promise<Content> {
+  const body = { ...toContentBody(content), edits };
+  return fromContentBody(
+    await call("POST", `${filePath(file)}/draft/edit`, { query: { cluster: file.cluster }, body }),
+  );
+}

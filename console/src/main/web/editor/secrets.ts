@@ -1,0 +1,27 @@
+import { Decoration, EditorView, MatchDecorator, ViewPlugin, WidgetType, type ViewUpdate } from "@codemirror/view";
+import { MASK } from "../text/marks";
+
+class SecretChip extends WidgetType {
+  override toDOM(): HTMLElement {
+    return Object.assign(document.createElement("span"), { className: "secret", textContent: MASK });
+  }
+}
+
+const matcher = new MatchDecorator({
+  regexp: /\{sealed:[\w.~:@+-]+\}/g,
+  decoration: Decoration.replace({ widget: new SecretChip() }),
+});
+
+/** Shows each encrypted value as one chip, which can only be deleted as a whole. */
+export const secretChips = ViewPlugin.define(
+  (view) => ({
+    chips: matcher.createDeco(view),
+    update(update: ViewUpdate) {
+      this.chips = matcher.updateDeco(update, this.chips);
+    },
+  }),
+  {
+    decorations: ({ chips }) => chips,
+    provide: (plugin) => EditorView.atomicRanges.of((view) => view.plugin(plugin)?.chips ?? Decoration.none),
+  },
+);

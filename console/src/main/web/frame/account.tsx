@@ -1,0 +1,61 @@
+import { useState } from "preact/hooks";
+import { api, call } from "../api/http";
+import { ONCE, useLive } from "../api/live";
+import { currentUser } from "../api/rights";
+import { at } from "../parts/here";
+import { prefer, preferences } from "../parts/preferences";
+import { discardAllDrafts, useDrafts } from "../release/drafts";
+import { Button } from "../ui/button";
+import { Dialog, confirmAction } from "../ui/dialog";
+import { Checkbox, Select } from "../ui/fields";
+import { Time } from "../ui/time";
+import { t } from "../words/words";
+
+/** The user's session and preferences. */
+export function AccountDialog() {
+  const [, redraw] = useState({});
+  const expires = useLive<{ expires?: string }>(api`session`, {}, ONCE).value?.expires;
+  const drafts = useDrafts();
+  const update: typeof prefer = (changes) => {
+    prefer(changes);
+    redraw({});
+  };
+  const confirmLogOut = () => confirmAction({ action: t.logOut, effect: t.logOutEffect(drafts.length), run: logOut });
+  return (
+    <Dialog title={currentUser.value?.name ?? ""}>
+      <div class="fields">
+        <Select
+          label={t.language}
+          options={{ en: "English", zh: "中文" }}
+          value={preferences.language}
+          onChange={(language) => update({ language })}
+        />
+        <Select label={t.theme} options={t.themes} value={preferences.theme} onChange={(theme) => update({ theme })} />
+        <Select
+          label={t.timeZone}
+          options={{ local: t.localTime, utc: "UTC" }}
+          value={preferences.zone}
+          onChange={(zone) => update({ zone })}
+        />
+      </div>
+      <Checkbox checked={preferences.shortcuts} onChange={() => update({ shortcuts: !preferences.shortcuts })}>
+        {t.singleKeyShortcuts}
+      </Checkbox>
+      {expires && (
+        <div class="row">
+          <small class="grow">
+            {t.sessionExpires} <Time at={expires} />
+          </small>
+          <Button label={t.logOut} onClick={drafts.length > 0 ? confirmLogOut : logOut} />
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+async function logOut(): Promise<void> {
+  await call("DELETE", api`session`);
+  discardAllDrafts();
+  // A new page load leaves nothing of the session on the screen or in memory.
+  location.assign(at.home);
+}

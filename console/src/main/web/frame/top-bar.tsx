@@ -1,0 +1,78 @@
+import { useEstate } from "../api/estate";
+import { useHealth } from "../api/health";
+import { currentUser } from "../api/rights";
+import { environmentTone } from "../parts/environment";
+import { at } from "../parts/here";
+import { useKeys } from "../parts/keys";
+import { prefer, preferences } from "../parts/preferences";
+import { closeDialog, openDialog } from "../ui/dialog";
+import { Icon } from "../ui/icon";
+import { Pill } from "../ui/status";
+import { offset } from "../ui/time";
+import { t } from "../words/words";
+import { AccountDialog } from "./account";
+import { Palette } from "./palette";
+
+export function TopBar({ env, menuOpen, toggleMenu }: { env: string; menuOpen: boolean; toggleMenu: () => void }) {
+  const search = () => openDialog(<Palette close={closeDialog} />);
+  useKeys({ "Mod+k": search });
+  const utc = preferences.zone === "utc";
+  return (
+    <header class="topbar" data-tone={environmentTone(env)}>
+      <button
+        type="button"
+        class="button plain narrow-only"
+        title={t.navigation}
+        aria-expanded={menuOpen}
+        onClick={toggleMenu}
+      >
+        <Icon name={menuOpen ? "close" : "menu"} />
+        {env}
+      </button>
+      <button type="button" class="button search" title={t.find} onClick={search}>
+        <Icon name="search" />
+        <span class="wide-only">{t.find}</span>
+        <kbd class="wide-only">Ctrl K</kbd>
+      </button>
+      <RunningRollouts />
+      <ServerHealth />
+      <button
+        type="button"
+        class="button plain wide-only"
+        title={t.switchZone}
+        onClick={() => prefer({ zone: utc ? "local" : "utc" })}
+      >
+        {utc ? "UTC" : `UTC${offset()}`}
+      </button>
+      <button type="button" class="button plain" onClick={() => openDialog(<AccountDialog />)}>
+        <span class="user">{currentUser.value?.name}</span>
+      </button>
+    </header>
+  );
+}
+
+function RunningRollouts() {
+  const running = useEstate().value?.rollouts ?? [];
+  const [first] = running;
+  if (!first) return null;
+  const paused = running.every((rollout) => rollout.paused);
+  return (
+    <a class="wide-only" href={running.length === 1 ? at.rollout(first.environment, first.number) : at.home}>
+      <Pill tone={paused ? "warning" : "active"} label={t.running(running.length, paused)} />
+    </a>
+  );
+}
+
+function ServerHealth() {
+  const { value, problem } = useHealth();
+  const summary = useEstate().value?.cluster;
+  // A scoped token may not read the members, and gets only a summary.
+  if (problem?.code === "PERMISSION_DENIED" && summary)
+    return <Pill tone={summary === "healthy" ? "done" : "warning"} label={t.clusterIs[summary]} />;
+  if (problem) return <Pill tone="warning" label={t.healthUnknown} />;
+  return value ? (
+    <a href={at.cluster}>
+      <Pill tone={value.fine ? "done" : "warning"} label={value.words} />
+    </a>
+  ) : null;
+}

@@ -1,0 +1,34 @@
+import { checkAdministrator, currentUser } from "../../api/rights";
+import { Card } from "../../ui/card";
+import { Page, Tabs } from "../../ui/page";
+import { Notice } from "../../ui/status";
+import { t } from "../../words/words";
+import { GrantList } from "./grants";
+import { Groups } from "./groups";
+import { Tokens } from "./tokens";
+
+export function AccessPage({ query }: { query: URLSearchParams }) {
+  const tab = query.get("tab") ?? "tokens";
+  const forbidden = checkAdministrator();
+  if (forbidden)
+    return (
+      <Page title={t.access}>
+        <Notice tone="idle">{forbidden}</Notice>
+        <Card padded title={t.yourPermissions}>
+          <GrantList grants={currentUser.value?.grants} />
+        </Card>
+      </Page>
+    );
+  return (
+    <Page title={t.access}>
+      <Tabs
+        chosen={tab}
+        tabs={[
+          { id: "tokens", name: t.tokens },
+          { id: "groups", name: t.groups },
+        ]}
+      />
+      {tab === "groups" ? <Groups /> : <Tokens />}
+    </Page>
+  );
+}

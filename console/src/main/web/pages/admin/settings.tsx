@@ -1,0 +1,122 @@
+import { api, read } from "../../api/http";
+import { mutate, useLive } from "../../api/live";
+import { checkPermission } from "../../api/rights";
+import type { EnvironmentSettings } from "../../api/types";
+import { EnvironmentName } from "../../parts/environment";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
+import { Field } from "../../ui/fields";
+import { Form, FormValues } from "../../ui/form";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Table } from "../../ui/table";
+import { fully, parseLocalTime, zoneName } from "../../ui/time";
+import { showToast } from "../../ui/toast";
+import { t } from "../../words/words";
+
+type Freeze = EnvironmentSettings["freezes"][number];
+
+/** The approvals, retention and freeze windows of an environment. */
+export function SettingsPage({ env }: { env: string }) {
+  const path = api`envs/${env}/settings`;
+  const settings = useLive<EnvironmentSettings>(path, {}, 60);
+  const blocked = checkPermission({ environment: env, application: "*", file: "*" }, "admin");
+  // The route replaces all settings, so each change starts from the stored ones.
+  const update = async (change: (stored: EnvironmentSettings) => Partial<EnvironmentSettings>) => {
+    const stored = await read<EnvironmentSettings>(path);
+    await mutate("PUT", path, { body: { ...stored, ...change(stored) } });
+    showToast(t.saved);
+  };
+  const save = (values: FormValues) =>
+    update(() => ({
+      approvals: values.number("approvals"),
+      keepReleases: values.number("keepReleases"),
+      keepDays: values.number("keepDays"),
+    }));
+  const add = (freeze: Freeze) => update(({ freezes }) => ({ freezes: [...freezes, freeze] }));
+  const remove = (freeze: Freeze) =>
+    confirmAction({
+      action: t.remove,
+      effect: t.removeFreezeEffect,
+      run: () =>
+        update(({ freezes }) => ({
+          freezes: freezes.filter((other) => JSON.stringify(other) !== JSON.stringify(freeze)),
+        })),
+    });
+  const count = { type: "number", min: 0, required: true };
+  return (
+    <Page title={t.environmentSettings} status={<EnvironmentName name={env} />}>
+      <Shown of={settings}>
+        {({ approvals, keepReleases, keepDays, freezes }) => (
+          <>
+            <Card padded title={t.approvalsAndRetention}>
+              <Form action={t.save} blocked={blocked} onSubmit={save}>
+                <div class="fields">
+                  <Field name="approvals" {...count} label={t.approvals} initial={approvals} help={t.approvalsHelp} />
+                  <Field
+                    name="keepReleases"
+                    {...count}
+                    label={t.keepReleases}
+                    initial={keepReleases}
+                    help={t.keepHelp}
+                  />
+                  <Field name="keepDays" {...count} label={t.keepDays} initial={keepDays} help={t.keepHelp} />
+                </div>
+              </Form>
+            </Card>
+            <Card
+              title={t.freezes}
+              actions={
+                <Button
+                  icon="add"
+                  label={t.addFreeze}
+                  blocked={blocked}
+                  onClick={() => openDialog(<FreezeDialog add={add} />)}
+                />
+              }
+            >
+              <Table
+                rows={freezes}
+                empty={t.noFreezes}
+                columns={[
+                  { title: t.reason, kind: "text", cell: ({ reason }) => reason },
+                  { title: t.startTime, cell: ({ from }) => fully(new Date(from)) },
+                  { title: t.endTime, cell: ({ to }) => fully(new Date(to)) },
+                  {
+                    kind: "actions",
+                    cell: (freeze) => (
+                      <Button kind="danger" label={t.remove} blocked={blocked} onClick={() => remove(freeze)} />
+                    ),
+                  },
+                ]}
+              />
+            </Card>
+          </>
+        )}
+      </Shown>
+    </Page>
+  );
+}
+
+function FreezeDialog({ add }: { add: (freeze: Freeze) => Promise<void> }) {
+  return (
+    <FormDialog
+      title={t.addFreeze}
+      action={t.save}
+      onSubmit={(values) =>
+        add({
+          from: parseLocalTime(values.text("from")),
+          to: parseLocalTime(values.text("to")),
+          reason: values.text("reason"),
+        })
+      }
+    >
+      <div class="fields">
+        <Field name="from" required type="datetime-local" label={t.startTime} help={zoneName()} />
+        <Field name="to" required type="datetime-local" label={t.endTime} help={zoneName()} />
+      </div>
+      <Field name="reason" label={t.reason} />
+    </FormDialog>
+  );
+}

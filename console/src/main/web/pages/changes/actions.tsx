@@ -1,0 +1,133 @@
+import { useState } from "preact/hooks";
+import { locate, readVersion } from "../../api/files";
+import { api, invalidInput, type Query } from "../../api/http";
+import { mutate } from "../../api/live";
+import { checkPermission, currentUser } from "../../api/rights";
+import type { Change, Coordinate } from "../../api/types";
+import { FreezeNotice } from "../../parts/environment";
+import { at, go } from "../../parts/here";
+import { openDrafts, type Draft } from "../../release/drafts";
+import { DEFAULT_PLAN, PlanFields } from "../../release/plan";
+import { releaseLabel } from "../../release/release-dialog";
+import { releaseChange } from "../../release/submit";
+import { Button } from "../../ui/button";
+import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
+import { t } from "../../words/words";
+import { editedContent } from "./change";
+
+interface Props {
+  env: string;
+  change: Change;
+  reviewed: string | undefined;
+}
+
+/** The steps that a change request allows in its current state. */
+export function ChangeActions({ env, change, reviewed }: Props) {
+  const { id, state, author, approvers } = change;
+  const files = change.edits.map((edit) => locate(env, edit));
+  const user = currentUser.value?.name ?? "";
+  const step = (name: string, query?: Query) =>
+    mutate<Change>("POST", api`envs/${env}/changes/${id}/${name}`, { query });
+  const cannotEdit = checkPermission(files, "edit") ?? (author !== user && t.onlyAuthor);
+  const cannotApprove =
+    checkPermission(files, "approve") ??
+    ((author === user && t.ownChange) ||
+      (approvers.includes(user) && t.alreadyApproved) ||
+      (reviewed !== change.digest && t.editedSinceOpened));
+  const cannotRelease = checkPermission(files, "release");
+
+  const withdraw = () =>
+    confirmAction({
+      action: t.withdraw,
+      effect: t.withdrawEffect,
+      run: () => step("reopen").then(() => openInEditor(env, change)),
+    });
+  const reject = () =>
+    confirmAction({
+      action: t.reject,
+      asksReason: true,
+      effect: t.rejectEffect,
+      run: (message) => step("reject", { message }),
+    });
+  const rollBack = () =>
+    confirmAction({
+      action: t.rollBack,
+      asksReason: true,
+      effect: t.rollBackChangeEffect,
+      run: async (message) => go(at.change(env, (await step("rollback", { message })).id)),
+    });
+  const submitted = state === "REVIEW" || state === "APPROVED";
+  return (
+    <>
+      {submitted && <Button label={t.withdraw} blocked={cannotEdit} onClick={withdraw} />}
+      {(submitted || state === "DRAFT") && (
+        <Button kind="danger" label={t.reject} blocked={checkPermission(files, "approve")} onClick={reject} />
+      )}
+      {state === "DRAFT" && (
+        <>
+          <Button label={t.edit} blocked={cannotEdit} onClick={() => openInEditor(env, change)} />
+          <Button
+            kind="primary"
+            label={t.requestApproval}
+            blocked={checkPermission(files, "edit")}
+            onClick={() => step("submit")}
+          />
+        </>
+      )}
+      {state === "REVIEW" && (
+        <Button
+          kind="primary"
+          label={t.approve}
+          blocked={cannotApprove}
+          onClick={() => step("approve", { digest: reviewed })}
+        />
+      )}
+      {change.due && <Button label={t.cancelSchedule} blocked={cannotRelease} onClick={() => step("schedule")} />}
+      {state === "APPROVED" && (
+        <Button
+          kind="primary"
+          label={t.releaseAction}
+          blocked={cannotRelease}
+          onClick={() => openDialog(<ReleaseChangeDialog env={env} id={id} files={files} />)}
+        />
+      )}
+      {state === "RELEASED" && (
+        <Button kind="danger" label={t.rollBack} blocked={checkPermission(files, "rollback")} onClick={rollBack} />
+      )}
+      {state === "REJECTED" && (
+        <Button
+          label={t.editAndRetry}
+          blocked={checkPermission(files, "edit")}
+          onClick={() => openInEditor(env, change)}
+        />
+      )}
+    </>
+  );
+}
+
+async function openInEditor(env: string, { id, edits }: Change): Promise<void> {
+  const drafts = edits
+    .filter((edit) => !edit.delete)
+    .map(async (edit): Promise<Draft> => {
+      const file = locate(env, edit);
+      const base = await readVersion(file, edit.base);
+      if (base.encoding === "bytes" || edit.text?.includes("\ufffd")) throw invalidInput(t.notText);
+      return { file, base, content: editedContent(edit, base), change: id };
+    });
+  openDrafts(await Promise.all(drafts));
+}
+
+function ReleaseChangeDialog({ env, id, files }: { env: string; id: string; files: Coordinate[] }) {
+  const [plan, setPlan] = useState(DEFAULT_PLAN);
+  return (
+    <FormDialog
+      large
+      title={t.releaseTo(env)}
+      action={releaseLabel(env, plan)}
+      onSubmit={async () => go(await releaseChange(env, id, plan))}
+    >
+      <FreezeNotice env={env} />
+      <PlanFields files={files} plan={plan} onChange={setPlan} />
+    </FormDialog>
+  );
+}

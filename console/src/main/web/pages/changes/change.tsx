@@ -1,0 +1,110 @@
+import { useLayoutEffect, useState } from "preact/hooks";
+import { useEnvironment } from "../../api/estate";
+import { fileLabel, filePath, locate, readCurrentRelease, readVersion } from "../../api/files";
+import { api } from "../../api/http";
+import { ONCE, useLive, useReading } from "../../api/live";
+import { useSeen } from "../../api/seen";
+import type { Change } from "../../api/types";
+import { ContentDiff } from "../../parts/difference";
+import { at } from "../../parts/here";
+import { DeletionNotice } from "../../release/rollback-dialog";
+import { fromContentBody, type Content } from "../../text/content";
+import { Button } from "../../ui/button";
+import { Card, Stat } from "../../ui/card";
+import { Checkbox } from "../../ui/fields";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Notice, Pill } from "../../ui/status";
+import { Ago, fully } from "../../ui/time";
+import { t } from "../../words/words";
+import { ChangeActions } from "./actions";
+import { changeStatus } from "./changes";
+
+/** A change request: its diffs, the instances that it affects, and its approvals. */
+export function ChangePage({ env, id }: { env: string; id: string }) {
+  const live = useLive<Change>(api`envs/${env}/changes/${id}`);
+  const change = live.value;
+  const required = useEnvironment(env)?.approvals ?? 0;
+  // An approval names the content that was on the screen first, not what a refresh has put there since.
+  const [reviewed, setReviewed] = useState<string>();
+  useLayoutEffect(() => setReviewed(reviewed ?? change?.digest), [change?.digest]);
+  return (
+    <Page
+      title={change?.message || t.change}
+      crumbs={[{ name: t.changes, to: at.section(env, "changes") }, { name: id }]}
+      status={change && <Pill {...changeStatus(change)} />}
+      actions={change && <ChangeActions env={env} change={change} reviewed={reviewed} />}
+    >
+      <Shown of={live}>
+        {({ state, digest, author, created, approvers, due, note, edits }) => (
+          <>
+            {state === "REVIEW" && reviewed !== digest && (
+              <Notice tone="warning" action={<Button label={t.reviewedAgain} onClick={() => setReviewed(digest)} />}>
+                {t.editedSinceOpened}
+              </Notice>
+            )}
+            {note && <Notice tone={state === "REJECTED" ? "failed" : "warning"}>{note}</Notice>}
+            {due && <Notice tone="active">{t.due(fully(new Date(due)))}</Notice>}
+            <div class="fields">
+              <Stat label={t.author} value={author}>
+                <Ago at={created} />
+              </Stat>
+              <Stat label={t.approvals} value={required === 0 ? t.notRequired : t.countOf(approvers.length, required)}>
+                {approvers.join(", ")}
+              </Stat>
+              <Stat label={t.files} value={edits.length} />
+            </div>
+            {edits.map((edit) => (
+              <EditCard
+                key={fileLabel(edit)}
+                env={env}
+                id={id}
+                edit={edit}
+                open={["DRAFT", "REVIEW", "APPROVED"].includes(state)}
+              />
+            ))}
+          </>
+        )}
+      </Shown>
+    </Page>
+  );
+}
+
+function EditCard({ env, id, edit, open }: { env: string; id: string; edit: Change["edits"][number]; open: boolean }) {
+  const file = locate(env, edit);
+  const base = useReading(edit.base, (signal) => readVersion(file, edit.base, signal), ONCE);
+  const current = useReading(open || undefined, (signal) => readCurrentRelease(file, signal)).value ?? edit.base;
+  const impact = useLive<{ count: number }>(
+    open ? `${filePath(file)}/blast` : undefined,
+    { cluster: edit.cluster },
+    15,
+  ).value;
+  const [viewed, setViewed] = useSeen(`${env}/${id}/${at.file(file)}`, edit.text ?? "");
+  return (
+    <Card
+      title={
+        <a class="quiet" href={at.file(file)}>
+          {fileLabel(file)}
+        </a>
+      }
+      extra={impact && <small>{t.affects(impact.count)}</small>}
+      actions={
+        <Checkbox checked={viewed} onChange={() => setViewed(!viewed)}>
+          {t.viewed}
+        </Checkbox>
+      }
+    >
+      {current !== edit.base && <Notice tone="warning">{t.outdatedChange}</Notice>}
+      {edit.delete && <DeletionNotice />}
+      {!viewed && (
+        <Shown of={base}>{(before) => <ContentDiff before={before} after={editedContent(edit, before)} />}</Shown>
+      )}
+    </Card>
+  );
+}
+
+/** The API returns the content of an edit decoded, so UTF-16 is known only from the base. */
+export function editedContent(edit: Change["edits"][number], base: Content): Content {
+  const content = fromContentBody(edit);
+  return base.encoding.startsWith("utf-16") ? { ...content, encoding: base.encoding } : content;
+}

@@ -1,0 +1,81 @@
+import { fileLabel } from "../../api/files";
+import { api } from "../../api/http";
+import { useLive } from "../../api/live";
+import type { Change } from "../../api/types";
+import { at, setQuery } from "../../parts/here";
+import { Segments } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Pill, type Status, type Tone } from "../../ui/status";
+import { Pager, Table } from "../../ui/table";
+import { Ago } from "../../ui/time";
+import { t } from "../../words/words";
+
+const STATES = { open: "DRAFT,REVIEW,APPROVED,RELEASING", closed: "RELEASED,REJECTED" };
+const TONES: Record<Change["state"], Tone> = {
+  DRAFT: "idle",
+  REVIEW: "warning",
+  APPROVED: "active",
+  RELEASING: "active",
+  RELEASED: "done",
+  REJECTED: "failed",
+};
+
+export function changeStatus({ state, due }: Change): Status {
+  return { tone: TONES[state], label: due ? t.strategies.scheduled : t.changeStates[state] };
+}
+
+export function ChangesPage({ env, query }: { env: string; query: URLSearchParams }) {
+  const state = query.get("state") === "closed" ? "closed" : "open";
+  const before = query.get("before") ?? undefined;
+  const page = useLive<{ changes: Change[]; before: string | null }>(api`envs/${env}/changes`, {
+    state: STATES[state],
+    before,
+    limit: 50,
+  });
+  return (
+    <Page title={t.changes}>
+      <Card
+        extra={
+          <Segments
+            label={t.status}
+            options={t.changeFilters}
+            value={state}
+            onChange={(next) => setQuery({ state: next, before: undefined })}
+          />
+        }
+      >
+        <Shown of={page}>
+          {({ changes, before: older }) => (
+            <>
+              <Table
+                rows={changes}
+                empty={t.noChanges}
+                columns={[
+                  {
+                    title: t.change,
+                    kind: "text",
+                    cell: ({ id, message }) => <a href={at.change(env, id)}>{message || id}</a>,
+                  },
+                  { title: t.status, cell: (change) => <Pill {...changeStatus(change)} /> },
+                  { title: t.files, kind: "text", cell: ({ edits }) => edits.map(fileLabel).join(", ") },
+                  {
+                    title: t.author,
+                    kind: "soft",
+                    cell: ({ author, created }) => (
+                      <>
+                        {author}, <Ago at={created} />
+                      </>
+                    ),
+                  },
+                ]}
+              />
+              <Pager current={before} next={older} onChange={(next) => setQuery({ before: next }, "push")} />
+            </>
+          )}
+        </Shown>
+      </Card>
+    </Page>
+  );
+}

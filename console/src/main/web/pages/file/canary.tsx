@@ -1,0 +1,163 @@
+import { useState } from "preact/hooks";
+import { fileLabel, filePath } from "../../api/files";
+import { invalidInput } from "../../api/http";
+import { mutate } from "../../api/live";
+import { checkPermission } from "../../api/rights";
+import type { CanaryRule, Coordinate } from "../../api/types";
+import { ContentDiff } from "../../parts/difference";
+import { at } from "../../parts/here";
+import { formatLabels } from "../../parts/instances";
+import { discardDraft, findDraft, useDrafts, type Draft } from "../../release/drafts";
+import { toContentBody } from "../../text/content";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
+import { Field, PairsEditor } from "../../ui/fields";
+import { FormValues } from "../../ui/form";
+import { Table } from "../../ui/table";
+import { showToast } from "../../ui/toast";
+import { t } from "../../words/words";
+
+const rulePath = (file: Coordinate, name: string) => `${filePath(file)}/gray/${encodeURIComponent(name)}`;
+
+/** The rules that give some instances another release. */
+export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable: number; rules: CanaryRule[] }) {
+  useDrafts();
+  const draft = findDraft(file);
+  const forbidden = checkPermission(file, "release");
+  const cannotEdit = checkPermission(file, "edit", "release");
+  const needsDraft = t.canaryHelp;
+  const send = (method: string, path: string) => (message: string) =>
+    mutate(method, path, { query: { cluster: file.cluster, message } });
+  const promote = ({ name, release }: CanaryRule) =>
+    confirmAction({
+      action: t.promote,
+      asksReason: true,
+      effect: t.promoteEffect(release),
+      run: send("POST", `${rulePath(file, name)}/promote`),
+    });
+  const remove = ({ name }: CanaryRule) =>
+    confirmAction({
+      action: t.deleteRule,
+      asksReason: true,
+      effect: t.deleteRuleEffect(stable),
+      run: send("DELETE", rulePath(file, name)),
+    });
+  return (
+    <Card
+      title={t.canaryRules}
+      actions={
+        <Button
+          icon="add"
+          kind="primary"
+          label={t.newRule}
+          blocked={cannotEdit ?? (draft ? draft.base.release !== stable && t.mergeFirst : needsDraft)}
+          onClick={() => openDialog(<RuleDialog file={file} draft={draft} rules={rules} />)}
+        />
+      }
+    >
+      <Table
+        rows={rules}
+        rowKey={({ name }) => name}
+        empty={draft ? t.noCanaryRules : needsDraft}
+        columns={[
+          { title: t.name, cell: ({ name }) => <strong>{name}</strong> },
+          {
+            title: t.release,
+            cell: ({ release }) => (
+              <a href={at.file(file, { tab: "releases", from: stable, to: release })}>
+                r{stable} → r{release}
+              </a>
+            ),
+          },
+          {
+            title: t.audience,
+            kind: "text",
+            cell: (rule) =>
+              [`${rule.percent}%`, ...rule.applications, ...rule.addresses, ...formatLabels(rule.labels)].join(" · "),
+          },
+          {
+            kind: "actions",
+            cell: (rule) => (
+              <>
+                <Button
+                  label={t.edit}
+                  blocked={cannotEdit}
+                  onClick={() => openDialog(<RuleDialog file={file} rule={rule} rules={rules} />)}
+                />
+                <Button label={t.promote} blocked={forbidden} onClick={() => promote(rule)} />
+                <Button kind="danger" label={t.deleteRule} blocked={forbidden} onClick={() => remove(rule)} />
+              </>
+            ),
+          },
+        ]}
+      />
+    </Card>
+  );
+}
+
+/** Creates a rule from a draft, or changes the audience of an existing rule. */
+function RuleDialog({
+  file,
+  draft,
+  rule,
+  rules,
+}: {
+  file: Coordinate;
+  draft?: Draft;
+  rule?: CanaryRule;
+  rules: CanaryRule[];
+}) {
+  const [labels, setLabels] = useState(Object.entries(rule?.labels ?? {}).map(([name, value]) => ({ name, value })));
+  const submit = async (values: FormValues) => {
+    const name = values.text("name");
+    if (!rule && rules.some((other) => other.name === name)) throw invalidInput(t.alreadyExists(name));
+    const body = {
+      ...(draft && toContentBody(draft.content)),
+      percent: values.number("percent"),
+      addresses: values.list("addresses"),
+      applications: values.list("applications"),
+      labels: Object.fromEntries(labels.map((label) => [label.name.trim(), label.value.trim()])),
+    };
+    await mutate("PUT", rulePath(file, name), {
+      query: { cluster: file.cluster, message: values.text("note") },
+      body,
+      ifMatch: draft?.base.release,
+    });
+    if (draft) discardDraft(file);
+    showToast(t.saved);
+  };
+  return (
+    <FormDialog
+      large
+      title={rule ? t.editNamed(rule.name) : t.newRule}
+      action={rule ? t.save : t.startCanary}
+      onSubmit={submit}
+    >
+      {draft && (
+        <Card title={fileLabel(file)}>
+          <ContentDiff before={draft.base} after={draft.content} />
+        </Card>
+      )}
+      <div class="fields">
+        <Field name="name" required label={t.name} initial={rule?.name ?? "canary"} readOnly={rule !== undefined} />
+        <Field
+          name="percent"
+          required
+          type="number"
+          min={0}
+          max={100}
+          step={0.01}
+          label={t.percentOfMatching}
+          initial={rule?.percent ?? 10}
+        />
+      </div>
+      <div class="fields">
+        <Field name="addresses" label={t.ipRanges} help={t.listOrAll} initial={rule?.addresses.join(", ")} />
+        <Field name="applications" label={t.applications} help={t.listOrAll} initial={rule?.applications.join(", ")} />
+      </div>
+      <PairsEditor label={t.labels} addLabel={t.addLabel} pairs={labels} onChange={setLabels} />
+      <Field name="note" label={t.releaseNote} maxLength={500} />
+    </FormDialog>
+  );
+}

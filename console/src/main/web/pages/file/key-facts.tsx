@@ -1,0 +1,83 @@
+import { useMemo } from "preact/hooks";
+import { filePath } from "../../api/files";
+import { api, read } from "../../api/http";
+import { ONCE, useLive, useReading } from "../../api/live";
+import type { ApplicationEvent, Coordinate, KeyStatus, UnusedKeys } from "../../api/types";
+import { at } from "../../parts/here";
+import { EFFECT_TONES } from "../../parts/instances";
+import { Pill } from "../../ui/status";
+import { Ago } from "../../ui/time";
+import { t } from "../../words/words";
+import type { KeyRow } from "./key-table";
+
+interface ReleaseOutcome {
+  instances: number;
+  applied: number;
+  keys: (KeyStatus & { instances: number })[];
+}
+
+/** What the instances and the history say about the keys of the current release. */
+interface KeyFacts {
+  outcome: ReleaseOutcome | undefined;
+  unread: Set<string>;
+  lastChanges: Map<string, ApplicationEvent>;
+}
+
+export function useKeyFacts(file: Coordinate, release: number): KeyFacts {
+  const application = api`envs/${file.environment}/apps/${file.application}`;
+  const isHere = (other: { file?: string; cluster?: string }) =>
+    other.file === file.file && other.cluster === file.cluster;
+  const outcome = useLive<ReleaseOutcome>(release ? `${filePath(file)}/outcome` : undefined, {
+    cluster: file.cluster,
+    release,
+  }).value;
+  const unused = useLive<UnusedKeys>(outcome?.instances ? `${application}/unused-keys` : undefined, {}, 30).value;
+  const unread = useMemo(
+    () => new Set(unused?.instances ? unused.keys.filter(isHere).map(({ key }) => key) : []),
+    [unused],
+  );
+  const lastChanges = useReading(
+    release || undefined,
+    async (signal) => {
+      const { entries } = await read<{ entries: ApplicationEvent[] }>(`${application}/timeline`, { signal });
+      const oldestFirst = entries.filter((entry) => isHere(entry) && entry.outcome === "released").reverse();
+      return new Map(oldestFirst.flatMap((entry) => entry.keys.map(({ key }) => [key, entry] as const)));
+    },
+    ONCE,
+  ).value;
+  return { outcome, unread, lastChanges: lastChanges ?? new Map<string, ApplicationEvent>() };
+}
+
+/** Says "live" only if instances reported it. Otherwise it says no more than that the release was delivered. */
+export function KeyEffects({ row, facts: { outcome, unread } }: { row: KeyRow; facts: KeyFacts }) {
+  if (row.change) return <Pill tone="idle" label={t.notReleased} />;
+  if (row.shadowed) return <small>{t.shadowed}</small>;
+  if (!outcome || row.profile) return null;
+  if (outcome.instances === 0) return <small>{t.noInstancesShort}</small>;
+  const reports = outcome.keys.filter(({ key }) => key === row.key);
+  if (reports.length > 0)
+    return (
+      <div class="row">
+        {reports.map(({ effect, instances, detail }) => (
+          <Pill tone={EFFECT_TONES[effect]} hint={detail} label={t.effectOn(t.keyEffect[effect], instances)} />
+        ))}
+      </div>
+    );
+  if (unread.has(row.key)) return <Pill tone="idle" label={t.neverRead} />;
+  return <small>{t.deliveredTo(outcome.applied)}</small>;
+}
+
+export function LastChange({ file, name, facts }: { file: Coordinate; name: string; facts: KeyFacts }) {
+  const last = facts.lastChanges.get(name);
+  return (
+    <a class="quiet" href={at.timeline(file, name)} title={last?.text}>
+      {last ? (
+        <>
+          r{last.release}, {last.by}, <Ago at={last.time} />
+        </>
+      ) : (
+        t.timeline
+      )}
+    </a>
+  );
+}

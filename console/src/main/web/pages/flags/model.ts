@@ -1,0 +1,80 @@
+import { splitList } from "../../ui/form";
+
+/** A flag in flagd's format. */
+export interface Flag {
+  state?: string;
+  variants: Record<string, unknown>;
+  defaultVariant?: string | null;
+  targeting?: unknown;
+}
+
+/** Serves a variant to users whose attribute matches. For `in`, the value is a list with commas. */
+export interface TargetingRule {
+  attribute: string;
+  operator: "in" | "==" | "starts_with" | "ends_with";
+  value: string;
+  variant: string;
+}
+
+/** The rules in order, then the weights for everybody else. Without weights, they get the default variant. */
+export interface Targeting {
+  rules: TargetingRule[];
+  split: [variant: string, weight: number][];
+}
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+const toArray = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+const toObject = (value: unknown) => (isObject(value) ? value : {});
+const toText = (value: unknown) => (typeof value === "string" ? value : "");
+
+/** Returns the flags by name, or `undefined` if the text is not a flag file. */
+export function parseFlags(text: string): Map<string, Flag> | undefined {
+  if (text === "") return new Map();
+  try {
+    const { flags } = toObject(JSON.parse(text));
+    const valid =
+      isObject(flags) &&
+      Object.values(flags).every(
+        (flag) => isObject(toObject(flag).variants) && typeof (toObject(flag).defaultVariant ?? "") === "string",
+      );
+    return valid ? new Map(Object.entries(flags as Record<string, Flag>)) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function toJsonLogic({ rules, split }: Targeting): object {
+  const rest = split.length > 0 ? [{ fractional: split }] : [];
+  const branches = rules.flatMap(({ attribute, operator, value, variant }) => [
+    { [operator]: [{ var: attribute }, operator === "in" ? splitList(value) : value] },
+    variant,
+  ]);
+  return rules.length > 0 ? { if: [...branches, ...rest] } : (rest[0] ?? {});
+}
+
+/** Returns the form's view of a rule, or `undefined` unless the form would write exactly this rule back. */
+export function fromJsonLogic(logic: unknown = {}): Targeting | undefined {
+  const branches = toArray(toObject(logic).if ?? [logic]);
+  const rules: TargetingRule[] = [];
+  for (let i = 0; i + 1 < branches.length; i += 2) {
+    const condition = toObject(branches[i]);
+    const operator = (["==", "starts_with", "ends_with"] as const).find((name) => name in condition) ?? "in";
+    const [subject, operand] = toArray(condition[operator]);
+    rules.push({
+      attribute: toText(toObject(subject).var),
+      operator,
+      value: [operand].flat().map(toText).join(", "),
+      variant: toText(branches[i + 1]),
+    });
+  }
+  const split = toArray(toObject(branches.at(-1)).fractional)
+    .map(toArray)
+    .map(([variant, weight]): [string, number] => [toText(variant), typeof weight === "number" ? weight : 0]);
+  return JSON.stringify(toJsonLogic({ rules, split })) === JSON.stringify(logic) ? { rules, split } : undefined;
+}
+
+/** Returns the share of a weight in percent. */
+export function toPercent(weight: number, split: Targeting["split"]): number {
+  return Math.round((weight * 10_000) / (split.reduce((sum, [, other]) => sum + other, 0) || 1)) / 100;
+}

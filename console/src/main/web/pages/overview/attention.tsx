@@ -1,0 +1,123 @@
+import type { Estate } from "../../api/estate";
+import { fileLabel } from "../../api/files";
+import { withQuery } from "../../api/http";
+import { EnvironmentName } from "../../parts/environment";
+import { at } from "../../parts/here";
+import { rolloutStatus } from "../../parts/rollouts";
+import { useDrafts } from "../../release/drafts";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { Count, Pill, type Status } from "../../ui/status";
+import { Table } from "../../ui/table";
+import { Ago } from "../../ui/time";
+import { t } from "../../words/words";
+import { changeStatus } from "../changes/changes";
+import { policyStatus } from "../policies/status";
+import type { Inventory } from "./inventory";
+
+interface Item {
+  status: Status;
+  env: string;
+  subject: string;
+  detail: string;
+  time?: string;
+  action: string;
+  to: string;
+}
+
+/** Everything that waits for a person or is in progress, with one action for each. */
+export function Attention({ estate, inventory }: { estate: Estate; inventory: Inventory[] }) {
+  const drafts = useDrafts().map(({ file }): Item => ({
+    status: { tone: "idle", label: t.draft },
+    env: file.environment,
+    subject: fileLabel(file),
+    detail: t.draftLocation,
+    action: t.edit,
+    to: at.file(file),
+  }));
+  const items = [...listPending(estate), ...inventory.flatMap(listRestarts), ...drafts];
+  return (
+    <Card
+      title={t.needsAttention}
+      extra={items.length > 0 ? <Count of={items.length} /> : <Pill tone="done" label={t.allClear} />}
+    >
+      <Table
+        rows={items}
+        rowKey={({ to }) => to}
+        portion={10}
+        columns={[
+          { kind: "narrow", cell: ({ status }) => <Pill {...status} /> },
+          { kind: "narrow", cell: ({ env }) => <EnvironmentName name={env} /> },
+          { kind: "text", cell: ({ subject }) => <strong>{subject}</strong> },
+          { kind: "text soft", cell: ({ detail }) => detail },
+          { kind: "narrow soft", cell: ({ time }) => time && <Ago at={time} /> },
+          { kind: "actions", cell: ({ action, to }) => <Button label={action} href={to} /> },
+        ]}
+      />
+    </Card>
+  );
+}
+
+function listPending({ rejections, changes, rollouts, policies }: Estate): Item[] {
+  return [
+    ...rejections.map((rejection): Item => ({
+      status: { tone: "failed", label: t.rejectedCount(rejection.instances) },
+      env: rejection.environment,
+      subject: `${rejection.application} / ${rejection.file} r${rejection.release}`,
+      detail: rejection.reason,
+      action: t.instances,
+      to: at.file(
+        { cluster: "default", ...rejection },
+        { tab: "instances", state: "rejected", release: rejection.release },
+      ),
+    })),
+    ...changes.map((change) => ({
+      status: changeStatus(change),
+      env: change.environment,
+      subject: change.message || t.change,
+      detail: change.edits.map(fileLabel).join(", "),
+      time: change.created,
+      action: t.review,
+      to: at.change(change.environment, change.id),
+    })),
+    ...rollouts.map((rollout) => ({
+      status: rolloutStatus(rollout),
+      env: rollout.environment,
+      subject: rollout.files.map(fileLabel).join(", "),
+      detail: [rollout.phase === "STAGE" && t.stage(rollout.stage), rollout.reason || rollout.message]
+        .filter(Boolean)
+        .join(" · "),
+      time: rollout.created,
+      action: t.open,
+      to: at.rollout(rollout.environment, rollout.number),
+    })),
+    ...policies.map((policy) => ({
+      status: policyStatus(policy),
+      env: policy.environment,
+      subject: `${policy.application} / ${policy.policy}`,
+      detail: policy.key,
+      time: policy.last?.time,
+      action: t.review,
+      to: at.policy(policy),
+    })),
+  ];
+}
+
+function listRestarts({ env, restarts }: Inventory): Item[] {
+  return [...new Set(restarts.instances.map(({ application }) => application))].map((app) => {
+    const instances = restarts.instances.filter(({ application }) => application === app);
+    const keys = instances
+      .flatMap(({ files }) => files)
+      .flatMap((file) => file.keys ?? [])
+      .filter(({ effect }) => effect === "restart_required")
+      .map(({ key }) => key);
+    return {
+      status: { tone: "warning", label: t.keyEffect.restart_required },
+      env,
+      subject: app,
+      detail: `${restarts.after ? "≥ " : ""}${t.instanceCount(instances.length)}: ${[...new Set(keys)].join(", ")}`,
+      action: t.instances,
+      to: withQuery(at.application(env, app), { tab: "instances", effect: "restart_required" }),
+    };
+  });
+}

@@ -1,0 +1,118 @@
+import { useState } from "preact/hooks";
+import { useEnvironments, useEstate } from "../../api/estate";
+import { api } from "../../api/http";
+import { ONCE, useLive, type Live } from "../../api/live";
+import { at } from "../../parts/here";
+import { sumInstances } from "../../parts/instances";
+import { prefer, preferences } from "../../parts/preferences";
+import { rolloutStatus } from "../../parts/rollouts";
+import { Card } from "../../ui/card";
+import { Filter, matchesFilter, toggleItem } from "../../ui/fields";
+import { Icon } from "../../ui/icon";
+import { Shown } from "../../ui/shown";
+import { Count, Pill } from "../../ui/status";
+import { Table, type Column } from "../../ui/table";
+import { Ago } from "../../ui/time";
+import { t } from "../../words/words";
+import type { Inventory } from "./inventory";
+
+interface Props {
+  env: string;
+  environments: string[];
+  inventory: Live<Inventory[]>;
+  portion: number;
+}
+
+/** Applications by environment, with the favorites first. */
+export function ApplicationMatrix({ env, environments, inventory, portion }: Props) {
+  const [filter, setFilter] = useState("");
+  const known = useEnvironments().filter(({ name }) => environments.includes(name));
+  const isFavorite = (app: string) => preferences.favorites.includes(app);
+  const applications = [...new Set(known.flatMap((environment) => environment.applications))].sort(
+    (a, b) => Number(isFavorite(b)) - Number(isFavorite(a)) || a.localeCompare(b),
+  );
+  const homeOf = (app: string) => {
+    const hosts = known.filter((environment) => environment.applications.includes(app)).map(({ name }) => name);
+    return hosts.includes(env) ? env : hosts[0]!;
+  };
+  return (
+    <Card
+      title={t.applications}
+      extra={<Count of={applications.length} />}
+      actions={<Filter label={t.filter} value={filter} onChange={setFilter} />}
+    >
+      <Shown of={inventory}>
+        {(all) => (
+          <Table
+            rows={applications.filter((app) => matchesFilter(filter, app))}
+            rowKey={(app) => app}
+            portion={portion}
+            empty={t.noApplications}
+            columns={[
+              {
+                title: t.application,
+                kind: "narrow",
+                cell: (app) => (
+                  <>
+                    <button
+                      type="button"
+                      class="button plain favorite"
+                      aria-label={t.favorite(app)}
+                      aria-pressed={isFavorite(app)}
+                      onClick={() => prefer({ favorites: toggleItem(preferences.favorites, app) })}
+                    >
+                      <Icon name={isFavorite(app) ? "favorite" : "notFavorite"} />
+                    </button>
+                    <a class="quiet" href={at.application(homeOf(app), app)}>
+                      <strong>{app}</strong>
+                    </a>
+                  </>
+                ),
+              },
+              { title: t.owner, kind: "soft", cell: (app) => <Owner env={homeOf(app)} app={app} /> },
+              ...all.map((column): Column<string> => ({
+                title: column.env,
+                cell: (app) => <Cell app={app} inventory={column} />,
+              })),
+              {
+                title: t.lastChangeIn(env),
+                kind: "narrow soft",
+                cell: (app) => {
+                  const time = all.find((column) => column.env === env)?.newest.get(app)?.time;
+                  return time && <Ago at={time} />;
+                },
+              },
+            ]}
+          />
+        )}
+      </Shown>
+    </Card>
+  );
+}
+
+function Owner({ env, app }: { env: string; app: string }) {
+  return <>{useLive<{ owner: string }>(api`envs/${env}/apps/${app}`, {}, ONCE).value?.owner}</>;
+}
+
+function Cell({ app, inventory: { env, newest, counts, restarts } }: { app: string; inventory: Inventory }) {
+  const isOwn = ({ application }: { application: string }) => application === app;
+  const rollout = useEstate().value?.rollouts.find(
+    ({ environment, files }) => environment === env && files.some(isOwn),
+  );
+  const file = newest.get(app);
+  if (!file) return <small>{t.notSetUp}</small>;
+  const own = counts.filter(isOwn);
+  // Instances are counted for each file, so the file with the most readers gives their number.
+  const instances = Math.max(0, ...own.map((count) => sumInstances(own.filter((other) => other.file === count.file))));
+  const rejected = sumInstances(own.filter(({ state }) => state === "rejected"));
+  return (
+    <div class="row">
+      <a class="quiet" href={at.application(env, app)} title={file.file}>
+        <strong>r{file.release}</strong> <small>{instances > 0 && t.instanceCount(instances)}</small>
+      </a>
+      {rollout && <Pill {...rolloutStatus(rollout)} />}
+      {rejected > 0 && <Pill tone="failed" label={t.rejectedCount(rejected)} />}
+      {restarts.instances.some(isOwn) && <Pill tone="warning" label={t.keyEffect.restart_required} />}
+    </div>
+  );
+}

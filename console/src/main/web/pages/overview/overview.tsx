@@ -1,0 +1,81 @@
+import { useEstate } from "../../api/estate";
+import { checkPermission } from "../../api/rights";
+import { FreezeNotice, useEnvironmentNames } from "../../parts/environment";
+import { at } from "../../parts/here";
+import { ImportDialog, NewFileDialog } from "../../parts/new-file";
+import { RolloutTable } from "../../parts/rollouts";
+import { Button } from "../../ui/button";
+import { Card } from "../../ui/card";
+import { openDialog } from "../../ui/dialog";
+import { Page } from "../../ui/page";
+import { Shown } from "../../ui/shown";
+import { Notice } from "../../ui/status";
+import { t } from "../../words/words";
+import { StartPage } from "../start";
+import { Attention } from "./attention";
+import { useInventory } from "./inventory";
+import { ApplicationMatrix } from "./matrix";
+
+/** What needs attention, and all applications by environment. */
+export function OverviewPage({ env }: { env: string }) {
+  const estate = useEstate();
+  const environments = useEnvironmentNames();
+  const inventory = useInventory(environments);
+  if (estate.value?.environments.length === 0) return <StartPage env="" />;
+  const isNew = inventory.value?.every(({ counts }) => counts.length === 0);
+  return (
+    <Page title={t.overview} actions={<CreateButtons env={env} />}>
+      <Shown of={estate}>
+        {(now) => (
+          <>
+            {isNew && (
+              <Notice tone="active" action={<Button label={t.getStarted} href={at.start} />}>
+                {t.noInstances}
+              </Notice>
+            )}
+            <Attention estate={now} inventory={inventory.value ?? []} />
+            <ApplicationMatrix env={env} environments={environments} inventory={inventory} portion={12} />
+            {now.latest.length > 0 && (
+              <Card title={t.recentRollouts}>
+                <RolloutTable rollouts={now.latest} />
+              </Card>
+            )}
+          </>
+        )}
+      </Shown>
+    </Page>
+  );
+}
+
+export function ApplicationsPage({ env }: { env: string }) {
+  return (
+    <Page title={env} actions={<CreateButtons env={env} />}>
+      <FreezeNotice env={env} />
+      <ApplicationMatrix env={env} environments={[env]} inventory={useInventory([env])} portion={50} />
+    </Page>
+  );
+}
+
+/** Imports files or starts a new one, in an application or in a new one. */
+export function CreateButtons({ env, app }: { env: string; app?: string }) {
+  const scope = { environment: env, application: app };
+  const blocked = checkPermission(scope, "edit");
+  const title = app ? t.newFile : t.newApplication;
+  return (
+    <>
+      <Button
+        icon="upload"
+        label={t.importFiles}
+        blocked={blocked}
+        onClick={() => openDialog(<ImportDialog initial={scope} />)}
+      />
+      <Button
+        icon="add"
+        kind="primary"
+        label={title}
+        blocked={blocked}
+        onClick={() => openDialog(<NewFileDialog title={title} initial={scope} />)}
+      />
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+import type { Rollout, RolloutInstance } from "../../api/types";
+import { rolloutStatus } from "../../parts/rollouts";
+import { Card } from "../../ui/card";
+import { Table } from "../../ui/table";
+import { Time } from "../../ui/time";
+import { t } from "../../words/words";
+import { verdictStatus } from "./guards";
+
+/** The events that the rollout's record gives a time for, newest first. Instances in the same state share one row. */
+export function Events({ rollout, instances }: { rollout: Rollout; instances: RolloutInstance[] }) {
+  const newestFirst = (a: { time: string }, b: { time: string }) => Date.parse(b.time) - Date.parse(a.time);
+  const responses = (["APPLIED", "REJECTED", "FAILED", "LOST"] as const).flatMap((state) => {
+    const members = instances.filter((instance) => instance.state === state).sort(newestFirst);
+    const who = members.length > 3 ? t.instanceCount(members.length) : members.map(({ id }) => id).join(", ");
+    return members[0] ? [{ time: members[0].time, text: `${t.instanceStates[state]}: ${who}` }] : [];
+  });
+  const events: { time: string; text: string; detail?: string }[] = [
+    {
+      time: rollout.moved,
+      text: rollout.phase === "STAGE" && !rollout.paused ? t.stageStarted(rollout.stage) : rolloutStatus(rollout).label,
+      detail: rollout.reason,
+    },
+    ...(rollout.judged ?? []).map((stage) => ({
+      time: stage.at,
+      text: `${t.stage(stage.stage)}: ${verdictStatus(stage.judgement).label}`,
+      detail: stage.reason,
+    })),
+    ...responses,
+    { time: rollout.created, text: t.startedBy(rollout.author) },
+  ];
+  return (
+    <Card title={t.events}>
+      <Table
+        rows={events.sort(newestFirst)}
+        columns={[
+          { kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
+          {
+            kind: "text",
+            cell: ({ text, detail }) => (
+              <>
+                {text}
+                <small class="block">{detail}</small>
+              </>
+            ),
+          },
+        ]}
+      />
+    </Card>
+  );
+}

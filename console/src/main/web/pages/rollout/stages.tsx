@@ -1,0 +1,63 @@
+import type { Rollout } from "../../api/types";
+import { rolloutStatus } from "../../parts/rollouts";
+import type { Tone } from "../../ui/status";
+import { span, useNow } from "../../ui/time";
+import { t } from "../../words/words";
+
+const ATOMIC_PHASES = ["CAN_COMMIT", "PRE_COMMIT", "DO_COMMIT"] as const;
+
+interface Step {
+  name: string;
+  millis?: number;
+  judged?: boolean;
+}
+
+/** The steps of a rollout, with the progress of the current one. */
+export function Stages({ rollout }: { rollout: Rollout }) {
+  const now = useNow(1_000);
+  const steps = listSteps(rollout);
+  const failed = ["ABORTING", "ABORTED", "ROLLING_BACK", "ROLLED_BACK"].includes(rollout.phase);
+  const current = rollout.phase === "COMMITTED" ? steps.length : findCurrentStep(rollout, steps.length);
+  const describe = ({ millis, judged }: Step, index: number): [Tone, progress: number, detail: string] => {
+    if (failed) return ["idle", 0, rolloutStatus(rollout).label];
+    if (index < current) return ["done", 1, t.done];
+    if (index > current) return ["idle", 0, millis ? span(millis) : t.pending];
+    if (rollout.paused) return ["warning", 1, t.paused];
+    const left = (millis ?? 0) - Math.max(0, now - Date.parse(rollout.moved));
+    if (millis && left > 0) return ["active", Math.max(0.02, 1 - left / millis), t.timeLeft(span(left))];
+    return ["active", 1, judged ? t.waitingForGuards : t.waitingForInstances];
+  };
+  return (
+    <ol class="stages card padded" aria-label={t.stages}>
+      {steps.map((step, i) => {
+        const [tone, progress, detail] = describe(step, i);
+        return (
+          <li aria-current={i === current ? "step" : undefined}>
+            <div class="bar">
+              <span data-tone={tone} style={{ width: `${progress * 100}%` }} />
+            </div>
+            <strong>{step.name}</strong>
+            <small class="block">{detail}</small>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+function listSteps({ strategy, stages = [] }: Rollout): Step[] {
+  if (strategy === "atomic") return ATOMIC_PHASES.map((phase) => ({ name: t.atomicSteps[phase] }));
+  const all = t.allInstances;
+  const steps = stages.map(({ count, percent, seconds, judged }) => ({
+    name: count ? t.instanceCount(count) : percent === 100 ? all : t.percentOfInstances(percent ?? 0),
+    millis: seconds * 1000,
+    judged,
+  }));
+  return stages.at(-1)?.percent === 100 ? steps : [...steps, { name: all }];
+}
+
+function findCurrentStep({ strategy, phase, stage }: Rollout, steps: number): number {
+  if (strategy === "atomic") return ATOMIC_PHASES.findIndex((candidate) => candidate === phase);
+  if (phase === "DO_COMMIT") return steps - 1;
+  return phase === "STAGE" ? stage - 1 : -1;
+}

@@ -1,0 +1,110 @@
+import { api } from "../../api/http";
+import { useLive, type Live } from "../../api/live";
+import type { Coordinate, TimelineEntry } from "../../api/types";
+import { setQuery } from "../../parts/here";
+import { formatNumber, metricFormat, toPoints, type MetricResult } from "../../parts/metrics";
+import { Empty } from "../../ui/card";
+import { Chart, type ChartProps, type Point } from "../../ui/chart";
+import { Select } from "../../ui/fields";
+import { Shown } from "../../ui/shown";
+import { t } from "../../words/words";
+
+export function useKeyTimeline(
+  { environment, application, cluster, file }: Coordinate,
+  key: string,
+): Live<{ entries: TimelineEntry[] }> {
+  return useLive(api`envs/${environment}/apps/${application}/tune/timeline`, { file, cluster, key, limit: 500 }, 15);
+}
+
+function listValues(entries: TimelineEntry[]) {
+  return entries
+    .flatMap(({ time, value }) => (value === undefined ? [] : [{ time: Date.parse(time), value }]))
+    .filter(({ value }, i, all) => value !== all[i - 1]?.value);
+}
+
+const shorten = (text: string) => (text.length > 9 ? `${text.slice(0, 8)}…` : text);
+
+/** Returns a chart mark for each change of a key's value. */
+export function listValueChanges(entries: TimelineEntry[]) {
+  const values = listValues(entries);
+  return values
+    .slice(1)
+    .map(({ time, value }, i) => ({ time, label: `${shorten(values[i]!.value)} → ${shorten(value)}` }));
+}
+
+/** Returns the start of a chart of the last minutes. It does not start before the key existed. */
+export function findChartStart(entries: TimelineEntry[], minutes: string, until: number): number {
+  const created = Math.min(listValues(entries)[0]?.time ?? 0, until - 60_000);
+  return Math.max(created, until - (Number(minutes) || 60) * 60_000);
+}
+
+export function PeriodSelect({ minutes }: { minutes: string }) {
+  return (
+    <Select<string>
+      compact
+      label={t.period}
+      value={minutes}
+      onChange={(next) => setQuery({ minutes: next })}
+      options={t.periods}
+    />
+  );
+}
+
+/** The value of a key as steps. Values that are not numbers get one level each. */
+export function ValueChart({
+  name,
+  entries,
+  since,
+  until,
+}: {
+  name: string;
+  entries: TimelineEntry[];
+  since: number;
+  until: number;
+}) {
+  const values = listValues(entries).filter((_, i, all) => (all[i + 1]?.time ?? Infinity) > since);
+  const last = values.at(-1);
+  if (!last) return null;
+  const levels = [...new Set(values.map(({ value }) => value))];
+  const numeric = levels.every((value) => value !== "" && Number.isFinite(Number(value)));
+  const points = [...values, { ...last, time: Math.max(until, last.time + 1) }].map(({ time, value }): Point => [
+    Math.max(time, since),
+    numeric ? Number(value) : levels.indexOf(value) + 1,
+  ]);
+  return (
+    <Chart
+      label={name}
+      height={140}
+      since={since}
+      until={until}
+      series={[{ label: t.value, color: "violet", stepped: true, points }]}
+      format={numeric ? formatNumber : (level) => shorten(levels[level - 1] ?? "")}
+    />
+  );
+}
+
+type MetricChartProps = Pick<ChartProps, "since" | "until" | "marks" | "limit"> & {
+  metric: Live<MetricResult>;
+  expression: string;
+};
+
+export function MetricChart({ metric, expression, ...chart }: MetricChartProps) {
+  return (
+    <Shown of={metric}>
+      {(result) =>
+        result.points?.some(({ value }) => value !== undefined) ? (
+          <Chart
+            {...chart}
+            label={expression}
+            format={metricFormat(expression)}
+            series={[{ label: t.metric, color: "accent", points: toPoints(result) }]}
+          />
+        ) : (
+          <Empty text={t.noMetrics}>
+            <small>{result.missing}</small>
+          </Empty>
+        )
+      }
+    </Shown>
+  );
+}

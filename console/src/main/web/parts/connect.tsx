@@ -1,0 +1,55 @@
+import { useState } from "preact/hooks";
+import { BASE } from "../api/base";
+import { useHealth } from "../api/health";
+import { api, call } from "../api/http";
+import { checkAdministrator, type Grant } from "../api/rights";
+import { Button, Segments } from "../ui/button";
+import { Snippet } from "../ui/card";
+import { t } from "../words/words";
+
+const CLIENTS = { spring: "Spring Boot", java: "Java", curl: "curl" };
+
+/** The token and the lines that connect an application. */
+export function ConnectGuide({ env, app }: { env: string; app: string }) {
+  const [client, setClient] = useState<keyof typeof CLIENTS>("spring");
+  const [token, setToken] = useState<string>();
+  const version = useHealth(600).value?.members.find((member) => member.version)?.version ?? "VERSION";
+  const endpoint = location.origin + BASE;
+  const createToken = async () => {
+    const grants: Grant[] = [
+      { environment: env, application: app, file: "*", verbs: ["read", "read-secret", "report"] },
+    ];
+    setToken(
+      (await call<{ token: string }>("POST", api`tokens`, { body: { name: `${env}-${app}`, role: "scoped", grants } }))
+        .token,
+    );
+  };
+  const dependency = (artifact: string) =>
+    `<dependency>\n  <groupId>dev.attune</groupId>\n  <artifactId>${artifact}</artifactId>\n  <version>${version}</version>\n</dependency>`;
+  const snippets = {
+    spring: [
+      dependency("attune-spring-boot-starter"),
+      `spring.application.name=${app}\nspring.config.import=attune:\nattune.environment=${env}\nattune.endpoints=${endpoint}`,
+    ],
+    java: [
+      dependency("attune-client"),
+      `AttuneClient client = AttuneClient.builder().endpoints("${endpoint}").token(System.getenv("ATTUNE_TOKEN")).build();\nConfig config = client.config(InstanceSpec.of("${app}-1", "${env}", "${app}"));`,
+    ],
+    curl: [
+      `curl -N -H "Authorization: Bearer $ATTUNE_TOKEN" "${location.origin}${api`envs/${env}/apps/${app}/subscribe`}?instance=curl-1"`,
+    ],
+  };
+  return (
+    <>
+      <div class="row">
+        <p class="grow">{token ? t.copyNow : t.connectHelp}</p>
+        {!token && <Button label={t.createToken} blocked={checkAdministrator()} onClick={createToken} />}
+      </div>
+      {token && <Snippet text={`export ATTUNE_TOKEN=${token}`} />}
+      <Segments label={t.type} options={CLIENTS} value={client} onChange={setClient} />
+      {snippets[client].map((text) => (
+        <Snippet text={text} />
+      ))}
+    </>
+  );
+}

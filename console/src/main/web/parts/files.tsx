@@ -1,0 +1,57 @@
+import { api } from "../api/http";
+import { useLive, type Live } from "../api/live";
+import type { InstanceCount, ListedFile } from "../api/types";
+import { findDraft } from "../release/drafts";
+import { Pill } from "../ui/status";
+import { Table } from "../ui/table";
+import { Ago } from "../ui/time";
+import { t } from "../words/words";
+import { at } from "./here";
+import { Delivery } from "./instances";
+
+export function useFiles(env: string, app: string): Live<{ files: ListedFile[] }> {
+  return useLive(api`envs/${env}/apps/${app}/files`);
+}
+
+export function applicationCrumbs(env: string, app: string) {
+  return [
+    { name: env, to: at.environment(env) },
+    { name: app, to: at.application(env, app) },
+  ];
+}
+
+export function FileTable({ files, counts = [] }: { files: ListedFile[]; counts?: InstanceCount[] }) {
+  // Counts do not name the overlay, so a file with overlays shows its delivery only on its own page.
+  const countsOf = (name: string) =>
+    files.filter(({ file }) => file === name).length === 1 ? counts.filter(({ file }) => file === name) : [];
+  return (
+    <Table
+      rows={files}
+      empty={t.noFiles}
+      columns={[
+        {
+          title: t.file,
+          cell: (file) => (
+            <>
+              <a href={at.file(file)}>
+                <strong>{file.file}</strong>
+              </a>{" "}
+              {findDraft(file) && <Pill tone="idle" label={t.draft} />}
+            </>
+          ),
+        },
+        { title: t.overlay, cell: ({ cluster }) => cluster },
+        { title: t.release, cell: ({ file, release }) => <Delivery counts={countsOf(file)} release={release} /> },
+        {
+          title: t.lastChange,
+          kind: "soft",
+          cell: ({ author, time }) => (
+            <>
+              {author}, <Ago at={time} />
+            </>
+          ),
+        },
+      ]}
+    />
+  );
+}

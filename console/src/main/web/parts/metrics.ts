@@ -1,0 +1,65 @@
+import { api } from "../api/http";
+import { ONCE, useLive, useRetained, type Live } from "../api/live";
+import type { Point } from "../ui/chart";
+
+/** How long the server keeps metrics. */
+const WINDOW_SECONDS_MAX = 4 * 3_600;
+
+interface MetricSeries {
+  value?: number;
+  missing?: string;
+  points?: { at: string; value?: number }[];
+}
+
+export interface MetricResult extends MetricSeries {
+  byInstance?: (MetricSeries & { instance: string })[];
+}
+
+/** Polls an expression over the time from `since` until now. */
+export function useMetric(
+  env: string,
+  app: string,
+  expression: string | undefined,
+  since: number,
+  by?: "instance",
+): Live<MetricResult> {
+  const seconds = Math.min(WINDOW_SECONDS_MAX, Math.max(1, Math.ceil((Date.now() - since) / 60_000)) * 60);
+  const path = expression ? api`envs/${env}/apps/${app}/signals/query` : undefined;
+  return useRetained(useLive<MetricResult>(path, { expression, seconds, points: by ? 60 : 120, by }, 10));
+}
+
+export function toPoints({ points = [] }: MetricSeries): Point[] {
+  return points.map((point) => [Date.parse(point.at), point.value ?? null]);
+}
+
+/** Returns a typical expression for each metric that an application reports. */
+export function useSuggestedExpressions(env: string, app: string): string[] {
+  const metrics = useLive<Record<"kept" | "discovered", { metric: string }[]>>(
+    api`envs/${env}/apps/${app}/signals`,
+    {},
+    ONCE,
+  ).value;
+  const names = new Set([...(metrics?.kept ?? []), ...(metrics?.discovered ?? [])].map(({ metric }) => metric));
+  return [...names].map((name) =>
+    name.endsWith("_seconds")
+      ? `quantile(0.95, ${name}, 1m)`
+      : `${name.endsWith("_total") ? "rate" : "avg"}(${name}, 1m)`,
+  );
+}
+
+export function formatNumber(value: number): string {
+  return value.toLocaleString(
+    "en",
+    Math.abs(value) < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 },
+  );
+}
+
+/** Returns a formatter for an expression's values. It has a unit only if the expression aggregates one metric that names it. */
+export function metricFormat(expression: string): (value: number) => string {
+  const unit = /^(?:quantile|avg|mean|min|max|last)\([^()]*_(seconds|bytes)\b[^()]*\)$/.exec(expression.trim())?.[1];
+  if (unit === "seconds")
+    return (value) => (Math.abs(value) < 1 ? `${formatNumber(value * 1000)} ms` : `${formatNumber(value)} s`);
+  if (unit === "bytes")
+    return (value) => (value < 1e6 ? `${formatNumber(value / 1e3)} kB` : `${formatNumber(value / 1e6)} MB`);
+  return formatNumber;
+}

@@ -1,0 +1,65 @@
+import { useEstate } from "../api/estate";
+import { fileLabel } from "../api/files";
+import type { Coordinate, Phase, Rollout } from "../api/types";
+import { Pill, type Status, type Tone } from "../ui/status";
+import { Table } from "../ui/table";
+import { Ago } from "../ui/time";
+import { t } from "../words/words";
+import { at } from "./here";
+
+const PHASE_TONES: Partial<Record<Phase, Tone>> = {
+  COMMITTED: "done",
+  ABORTED: "failed",
+  ROLLED_BACK: "failed",
+  ABORTING: "warning",
+  ROLLING_BACK: "warning",
+  QUEUED: "idle",
+};
+
+export function rolloutStatus({ paused, ended, phase }: Rollout): Status {
+  if (paused && !ended) return { tone: "warning", label: t.paused };
+  return { tone: PHASE_TONES[phase] ?? "active", label: t.phases[phase] };
+}
+
+export function changesFile(rollout: Rollout, file: Coordinate): boolean {
+  return (
+    rollout.environment === file.environment && rollout.files.some((other) => fileLabel(other) === fileLabel(file))
+  );
+}
+
+/** Returns the rollout in progress that has locked one of the files. */
+export function useRolloutOf(files: Coordinate[]): Rollout | undefined {
+  return useEstate().value?.rollouts.findLast((rollout) => files.some((file) => changesFile(rollout, file)));
+}
+
+export function RolloutTable({ rollouts }: { rollouts: Rollout[] }) {
+  return (
+    <Table
+      rows={rollouts}
+      empty={t.noRollouts}
+      columns={[
+        {
+          title: t.rolloutColumn,
+          kind: "narrow",
+          cell: ({ environment, number }) => (
+            <a href={at.rollout(environment, number)}>
+              {environment} · {t.rollout(number)}
+            </a>
+          ),
+        },
+        { title: t.status, kind: "narrow", cell: (rollout) => <Pill {...rolloutStatus(rollout)} /> },
+        { title: t.files, kind: "text", cell: ({ files }) => files.map(fileLabel).join(", ") },
+        { title: t.releaseNote, kind: "text", cell: ({ message }) => message },
+        {
+          title: t.started,
+          kind: "soft",
+          cell: ({ author, created }) => (
+            <>
+              {author}, <Ago at={created} />
+            </>
+          ),
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,85 @@
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import { filePath, type Version } from "../api/files";
+import { call, invalidInput } from "../api/http";
+import { ONCE, useReading, type Live } from "../api/live";
+import type { Check, Coordinate } from "../api/types";
+import { encodeContent, isSameContent, type Content } from "../text/content";
+import { t } from "../words/words";
+import { discardDraft, findDraft, saveDraft, useDrafts, type Draft } from "./drafts";
+
+/** The editing state of one open file. */
+export interface Editing {
+  /** The saved draft, or else the current release. */
+  draft: Draft;
+  current: Version;
+  changed: boolean;
+  setText: (text: string) => void;
+  /** Applies an edit after those that are still in progress. */
+  apply: (edit: (content: Content) => Promise<Content>) => Promise<void>;
+  /** Waits for the edits in progress, and returns whether the last one succeeded. */
+  settle: () => Promise<boolean>;
+}
+
+export function useEditing(file: Coordinate, current: Version): Editing {
+  useDrafts();
+  const saved = findDraft(file);
+  const unchanged = useMemo<Draft>(() => ({ file, content: current, base: current }), [current]);
+  const draft = saved ?? unchanged;
+  const queue = useRef<Promise<boolean>>();
+
+  useEffect(() => {
+    if (saved && !saved.change && isSameContent(saved.content, current)) discardDraft(file);
+  }, [current]);
+
+  const apply: Editing["apply"] = (edit) => {
+    const done = Promise.resolve(queue.current).then(async () => {
+      const before = findDraft(file);
+      const content = await edit((before ?? unchanged).content);
+      if (findDraft(file) !== before) throw invalidInput(t.draftChanged);
+      saveDraft({ ...(before ?? unchanged), content });
+    });
+    const settled = (queue.current = done.then(
+      () => true,
+      () => false,
+    ));
+    void settled.then(() => {
+      if (queue.current === settled) queue.current = undefined;
+    });
+    return done;
+  };
+  return {
+    draft,
+    current,
+    changed: saved !== undefined,
+    apply,
+    setText: (text) => saveDraft({ ...draft, content: { encoding: draft.content.encoding, text } }),
+    settle: () => queue.current ?? Promise.resolve(true),
+  };
+}
+
+export const FILE_BYTES_MAX = 2 * 1024 * 1024;
+const TYPING_PAUSE_MILLIS = 250;
+
+/** Asks the server what releasing a draft would do. */
+export async function checkDraft({ file, content, base }: Draft, signal: AbortSignal): Promise<Check> {
+  const body = encodeContent(content);
+  if (body.length > FILE_BYTES_MAX) throw invalidInput(t.tooLarge(file.file));
+  return call("POST", `${filePath(file)}/check`, {
+    body,
+    query: { cluster: file.cluster, base: base.release || undefined },
+    signal,
+  });
+}
+
+/** Checks the draft whenever the user pauses. There is no value until the latest content has been checked. */
+export function useCheck({ draft, changed }: Editing): Live<Check> {
+  return useReading(
+    changed ? draft : undefined,
+    async (signal) => {
+      await new Promise((resume) => setTimeout(resume, TYPING_PAUSE_MILLIS));
+      signal.throwIfAborted();
+      return checkDraft(draft, signal);
+    },
+    ONCE,
+  );
+}

@@ -1,0 +1,202 @@
+import { invalidInput } from "../api/http";
+import type { Check, Coordinate } from "../api/types";
+import { useSuggestedExpressions } from "../parts/metrics";
+import { useRolloutOf } from "../parts/rollouts";
+import { Segments } from "../ui/button";
+import { Checkbox, Field, ListEditor, RowInput, Select } from "../ui/fields";
+import { parseLocalTime, zoneName } from "../ui/time";
+import { t } from "../words/words";
+
+/** How a release reaches the instances. Numbers are kept as the user typed them. */
+export interface Plan {
+  strategy: "default" | "atomic" | "progressive" | "immediate" | "scheduled";
+  stages: { size: string; unit: "count" | "percent"; minutes: string }[];
+  guards: { name: string; expr: string; worse: "up" | "down"; margin: string }[];
+  defaultGuards: boolean;
+  inconclusive: "hold" | "revert";
+  /** What to do if another rollout has locked a file. */
+  taken: "refuse" | "queue" | "override";
+  due: string;
+}
+
+export const DEFAULT_PLAN: Plan = {
+  strategy: "default",
+  stages: [
+    { size: "1", unit: "count", minutes: "3" },
+    { size: "10", unit: "percent", minutes: "3" },
+    { size: "30", unit: "percent", minutes: "3" },
+  ],
+  guards: [],
+  defaultGuards: false,
+  inconclusive: "hold",
+  taken: "refuse",
+  due: "",
+};
+
+/** Returns the fields of a request that starts a rollout. */
+export function toRolloutRequest({ strategy, stages, guards, defaultGuards, inconclusive, taken }: Plan) {
+  if (strategy !== "progressive") return { strategy: strategy === "default" ? undefined : strategy, taken };
+  if (stages.length === 0) throw invalidInput(t.needsStage);
+  const checks = [
+    ...(defaultGuards ? ["default"] : []),
+    ...guards.map((guard) => ({ ...guard, margin: `${guard.margin}%` })),
+  ];
+  return {
+    strategy,
+    taken,
+    stages: stages.map(({ size, unit, minutes }) => ({ [unit]: Number(size), seconds: Number(minutes) * 60 })),
+    ...(checks.length > 0 && { guards: JSON.stringify({ guards: checks }), tolerance: { inconclusive } }),
+  };
+}
+
+/** Returns the time of a scheduled release, and refuses one in the past. */
+export function requireDueTime({ due }: Plan): string {
+  const time = parseLocalTime(due);
+  if (!(Date.parse(time) > Date.now())) throw invalidInput(t.needsFutureTime);
+  return time;
+}
+
+interface Props {
+  files: Coordinate[];
+  plan: Plan;
+  onChange: (plan: Plan) => void;
+  policy?: Check["policy"];
+}
+
+export function PlanFields({ files, plan, onChange, policy }: Props) {
+  const update = (changes: Partial<Plan>) => onChange({ ...plan, ...changes });
+  const holder = useRolloutOf(files);
+  const policyStages = policy?.stages.map(({ count, percent }) => count ?? `${percent}%`).join(", ") ?? "";
+  return (
+    <>
+      <fieldset class="stack tight">
+        <legend>{t.strategy}</legend>
+        <Segments
+          label={t.strategy}
+          value={plan.strategy}
+          onChange={(strategy) => update({ strategy })}
+          options={t.strategies}
+        />
+        <small>
+          {policy && plan.strategy === "default"
+            ? t.followsPolicy(policy.name, policyStages)
+            : t.strategyHelp[plan.strategy]}
+        </small>
+      </fieldset>
+      {plan.strategy === "progressive" && files[0] && <StageFields file={files[0]} plan={plan} update={update} />}
+      {plan.strategy === "scheduled" && (
+        <Field
+          required
+          type="datetime-local"
+          label={`${t.time} (${zoneName()})`}
+          value={plan.due}
+          onInput={(event) => update({ due: event.currentTarget.value })}
+        />
+      )}
+      {holder && plan.strategy !== "scheduled" && (
+        <Select
+          label={t.lockedBy(holder.number)}
+          value={plan.taken}
+          onChange={(taken) => update({ taken })}
+          options={t.ifLocked}
+        />
+      )}
+    </>
+  );
+}
+
+function StageFields({
+  file,
+  plan,
+  update,
+}: {
+  file: Coordinate;
+  plan: Plan;
+  update: (changes: Partial<Plan>) => void;
+}) {
+  const expressions = useSuggestedExpressions(file.environment, file.application);
+  return (
+    <div class="inset stack">
+      <ListEditor<Plan["stages"][number]>
+        label={t.stages}
+        addLabel={t.addStage}
+        items={plan.stages}
+        blank={{ size: "50", unit: "percent", minutes: "3" }}
+        onChange={(stages) => update({ stages })}
+      >
+        {(stage, set) => (
+          <>
+            <RowInput type="number" min={1} label={t.stageSize} value={stage.size} onValue={(size) => set({ size })} />
+            <Select
+              compact
+              label={t.unit}
+              options={t.stageUnits}
+              value={stage.unit}
+              onChange={(unit) => set({ unit })}
+            />
+            <RowInput
+              type="number"
+              min={0}
+              step="any"
+              label={t.stageMinutes}
+              value={stage.minutes}
+              onValue={(minutes) => set({ minutes })}
+            />
+            <small>{t.stageMinutes}</small>
+          </>
+        )}
+      </ListEditor>
+      <ListEditor<Plan["guards"][number]>
+        label={t.guards}
+        addLabel={t.addGuard}
+        items={plan.guards}
+        blank={{ name: "", expr: "", worse: "up", margin: "5" }}
+        onChange={(guards) => update({ guards })}
+      >
+        {(guard, set) => (
+          <>
+            <RowInput type="text" size={10} label={t.name} value={guard.name} onValue={(name) => set({ name })} />
+            <RowInput
+              list="guard-expressions"
+              label={t.expression}
+              value={guard.expr}
+              onValue={(expr) => set({ expr })}
+            />
+            <Select
+              compact
+              label={t.direction}
+              options={t.guardDirections}
+              value={guard.worse}
+              onChange={(worse) => set({ worse })}
+            />
+            <RowInput
+              type="number"
+              min={0}
+              step="any"
+              label={t.margin}
+              value={guard.margin}
+              onValue={(margin) => set({ margin })}
+            />
+            %
+          </>
+        )}
+      </ListEditor>
+      <datalist id="guard-expressions">
+        {expressions.map((value) => (
+          <option value={value} />
+        ))}
+      </datalist>
+      <Checkbox checked={plan.defaultGuards} onChange={() => update({ defaultGuards: !plan.defaultGuards })}>
+        {t.defaultGuards}
+      </Checkbox>
+      {(plan.defaultGuards || plan.guards.length > 0) && (
+        <Select
+          label={t.ifInconclusive}
+          options={{ hold: t.pause, revert: t.rollBack }}
+          value={plan.inconclusive}
+          onChange={(inconclusive) => update({ inconclusive })}
+        />
+      )}
+    </div>
+  );
+}

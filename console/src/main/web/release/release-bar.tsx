@@ -1,0 +1,51 @@
+import type { Live } from "../api/live";
+import type { Check } from "../api/types";
+import { useKeys } from "../parts/keys";
+import { Button } from "../ui/button";
+import { confirmAction, openDialog } from "../ui/dialog";
+import { ErrorNotice } from "../ui/shown";
+import { Notice } from "../ui/status";
+import { t } from "../words/words";
+import { discardDraft, findDraft, isVolatile } from "./drafts";
+import type { Editing } from "./editing";
+import { CheckSummary, ReleaseDialog } from "./release-dialog";
+
+interface Props {
+  editing: Editing;
+  check: Live<Check>;
+  /** Whether a field holds a value that is not in the draft yet. */
+  typing?: boolean;
+}
+
+/** Sums up the draft of the open file, and leads to its review. */
+export function ReleaseBar({ editing, check, typing }: Props) {
+  const { file, base } = editing.draft;
+  const blocked = base.release !== editing.current.release && t.mergeFirst;
+  const review = async () => {
+    // A field applies its value when it loses the focus. One that failed earlier tries again.
+    document.querySelector<HTMLElement>("main [aria-invalid=true]")?.focus();
+    if (document.activeElement instanceof HTMLTextAreaElement) document.activeElement.blur();
+    if (!(await editing.settle()) || blocked) return;
+    const draft = findDraft(file);
+    if (draft) openDialog(<ReleaseDialog drafts={[draft]} />);
+  };
+  useKeys({ "Mod+Enter": () => void review() });
+  if (!editing.changed && !typing) return null;
+
+  const discard = () =>
+    confirmAction({ action: t.discardDraft, effect: t.draftIsLost(file.file), run: () => discardDraft(file) });
+  const result = typing ? undefined : check.value;
+  return (
+    <div class="release-bar card stack tight">
+      {check.problem && <ErrorNotice problem={check.problem} />}
+      {result?.problem && <Notice tone="failed">{result.problem.detail}</Notice>}
+      <div class="row">
+        <strong>{result?.keys.length ? t.keysChanged(result.keys.length) : t.draft}</strong>
+        {result && <CheckSummary check={result} />}
+        <small class="grow">{isVolatile(file) && t.draftVolatile}</small>
+        <Button label={t.discard} onClick={discard} />
+        <Button kind="primary" label={t.reviewAndRelease} blocked={blocked} onClick={review} />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,121 @@
+import { useState } from "preact/hooks";
+import { useEnvironment } from "../api/estate";
+import { fileLabel } from "../api/files";
+import { ONCE, useReading } from "../api/live";
+import { checkPermission } from "../api/rights";
+import type { Check } from "../api/types";
+import { ContentDiff } from "../parts/difference";
+import { at, go } from "../parts/here";
+import { Card } from "../ui/card";
+import { FormDialog } from "../ui/dialog";
+import { Checkbox, Field, toggleItem } from "../ui/fields";
+import { FormValues } from "../ui/form";
+import { ErrorNotice } from "../ui/shown";
+import { Notice, Pill } from "../ui/status";
+import { fully } from "../ui/time";
+import { t } from "../words/words";
+import { discardDraft, findDraft, useDrafts, type Draft } from "./drafts";
+import { checkDraft } from "./editing";
+import { DEFAULT_PLAN, PlanFields, type Plan } from "./plan";
+import { submitDrafts } from "./submit";
+
+/** Shows the diffs of drafts in one environment, and releases them together or requests their approval. */
+export function ReleaseDialog({ drafts, note = "", warning }: { drafts: Draft[]; note?: string; warning?: string }) {
+  const {
+    file: { environment: env },
+    change,
+  } = drafts[0]!;
+  const others = useDrafts().filter(
+    ({ file }) => file.environment === env && !drafts.some((draft) => at.file(draft.file) === at.file(file)),
+  );
+  const [selected, setSelected] = useState(() => [
+    ...drafts,
+    ...others.filter((draft) => change && draft.change === change),
+  ]);
+  const [plan, setPlan] = useState(DEFAULT_PLAN);
+  const checks = useReading(
+    selected,
+    (signal) => Promise.all(selected.map((draft) => checkDraft(draft, signal))),
+    ONCE,
+  );
+  const files = selected.map((draft) => draft.file);
+  const knownApprovals = useEnvironment(env)?.approvals ?? 0;
+  const approvals = checks.value?.[0]?.approvals ?? knownApprovals;
+
+  const findObstacle = () => {
+    if (!checks.value) return t.notChecked;
+    if (checks.value.some((check, i) => check.current !== selected[i]!.base.release)) return t.mergeFirst;
+    // The server validates several files together on submit, because they may depend on each other.
+    if (selected.length === 1 && !checks.value[0]!.valid) return t.fixErrors;
+    if (approvals > 0) return undefined;
+    const freeze = plan.strategy !== "scheduled" && checks.value[0]!.freeze;
+    return freeze ? t.frozen(freeze.reason, fully(new Date(freeze.until))) : checkPermission(files, "release");
+  };
+  const submit = async (values: FormValues) => {
+    const result = await submitDrafts(env, selected, values.text("note"), approvals > 0 ? undefined : plan);
+    for (const draft of selected) if (findDraft(draft.file) === draft) discardDraft(draft.file);
+    go(result);
+  };
+  const action = approvals > 0 ? t.requestApproval : releaseLabel(env, plan);
+  return (
+    <FormDialog
+      large
+      title={t.reviewIn(env)}
+      action={action}
+      blocked={checkPermission(files, "edit") ?? findObstacle()}
+      onSubmit={submit}
+    >
+      {warning && <Notice tone="warning">{warning}</Notice>}
+      {checks.problem && <ErrorNotice problem={checks.problem} />}
+      {selected.map((draft, i) => (
+        <DraftReview key={at.file(draft.file)} draft={draft} check={checks.value?.[i]} />
+      ))}
+      {others.length > 0 && (
+        <fieldset>
+          <legend>{t.includeDrafts}</legend>
+          {others.map((draft) => (
+            <Checkbox checked={selected.includes(draft)} onChange={() => setSelected(toggleItem(selected, draft))}>
+              {fileLabel(draft.file)}
+            </Checkbox>
+          ))}
+        </fieldset>
+      )}
+      <Field name="note" class="first" label={t.releaseNote} initial={note} maxLength={500} />
+      {approvals > 0 ? (
+        <Notice tone="active">{t.approvalHelp(approvals)}</Notice>
+      ) : (
+        <PlanFields
+          files={files}
+          plan={plan}
+          onChange={setPlan}
+          policy={checks.value?.find((check) => check.policy)?.policy}
+        />
+      )}
+    </FormDialog>
+  );
+}
+
+export function releaseLabel(env: string, plan: Plan): string {
+  return plan.strategy === "scheduled" ? t.scheduleRelease : t.releaseTo(env);
+}
+
+function DraftReview({ draft, check }: { draft: Draft; check: Check | undefined }) {
+  return (
+    <Card title={fileLabel(draft.file)} actions={check && <CheckSummary check={check} />}>
+      {check?.problem && <Notice tone="failed">{check.problem.detail}</Notice>}
+      {check && check.unresolved.length > 0 && (
+        <Notice tone="warning">{t.unresolved(check.unresolved.join(", "))}</Notice>
+      )}
+      <ContentDiff before={draft.base} after={draft.content} keys={draft.base.release > 0 ? check?.keys : []} />
+    </Card>
+  );
+}
+
+export function CheckSummary({ check }: { check: Check }) {
+  return (
+    <>
+      <Pill tone={check.valid ? "done" : "failed"} label={check.valid ? t.valid : t.invalid} />
+      <small>{t.affects(check.instances)}</small>
+    </>
+  );
+}

@@ -1,0 +1,111 @@
+import { useEnvironment } from "../api/estate";
+import { NO_FILE, fileLabel, filePath, readVersion } from "../api/files";
+import { ONCE, mutate, useReading } from "../api/live";
+import { checkPermission } from "../api/rights";
+import type { Coordinate } from "../api/types";
+import { ContentDiff, ReleaseDiff } from "../parts/difference";
+import { at, go } from "../parts/here";
+import { Card } from "../ui/card";
+import { FormDialog } from "../ui/dialog";
+import { Field } from "../ui/fields";
+import { Shown } from "../ui/shown";
+import { Notice } from "../ui/status";
+import { t } from "../words/words";
+import { DEFAULT_PLAN } from "./plan";
+import { startRollout, submitChange, toFileEdit } from "./submit";
+
+/** A step from the current release of a file to an earlier one. Release 0 means that the file does not exist. */
+export interface Move {
+  file: Coordinate;
+  from: number;
+  to: number;
+}
+
+/** Shows what a rollback, restore or deletion changes, and applies it to all files at once. */
+export function RollbackDialog({ moves }: { moves: Move[] }) {
+  const first = moves[0]!;
+  const env = first.file.environment;
+  const files = moves.map((move) => move.file);
+  const deletes = moves.some((move) => move.to === 0);
+  const needsApproval = (useEnvironment(env)?.approvals ?? 0) > 0 && deletes;
+  const cannotRollOut = checkPermission(files, "edit", "release");
+  // The rollback route of a file needs only the rollback permission, but it starts no rollout.
+  const direct = moves.length === 1 && !deletes && cannotRollOut !== undefined;
+  const title =
+    moves.length > 1
+      ? t.rollBack
+      : deletes
+        ? t.deleteFile
+        : first.from === 0
+          ? t.restoreRelease(first.to)
+          : t.rollBackTo(first.to);
+
+  const submit = async (message: string): Promise<string> => {
+    if (direct) {
+      await mutate("POST", `${filePath(first.file)}/rollback`, {
+        query: { cluster: first.file.cluster, to: first.to, message },
+        ifMatch: first.from,
+      });
+      return at.file(first.file, { tab: "instances" });
+    }
+    if (needsApproval) {
+      const edits = moves.map(async ({ file, from, to }) =>
+        toFileEdit(file, from, to > 0 ? await readVersion(file, to) : undefined),
+      );
+      return at.change(env, await submitChange(env, await Promise.all(edits), message));
+    }
+    const edits = moves.map(({ file, from, to }) => ({
+      ...toFileEdit(file, from),
+      ...(to > 0 ? { release: to } : { delete: true }),
+    }));
+    return startRollout(env, edits, message, { ...DEFAULT_PLAN, strategy: "immediate" });
+  };
+  return (
+    <FormDialog
+      large
+      danger
+      title={`${title} · ${env}`}
+      action={needsApproval ? t.requestApproval : title}
+      blocked={
+        direct ? checkPermission(files, "rollback") : needsApproval ? checkPermission(files, "edit") : cannotRollOut
+      }
+      onSubmit={async (values) => go(await submit(values.text("note")))}
+    >
+      {moves.map((move) => (
+        <MoveCard key={at.file(move.file)} {...move} />
+      ))}
+      <Field name="note" label={t.releaseNote} maxLength={500} />
+    </FormDialog>
+  );
+}
+
+/** The diff of one file of a rollout or rollback. */
+export function MoveCard({ file, from, to }: Move) {
+  return (
+    <Card
+      title={
+        <a class="quiet" href={at.file(file)}>
+          {fileLabel(file)}
+        </a>
+      }
+      extra={to > 0 && <small>{from > 0 ? `r${from} → r${to}` : `r${to}`}</small>}
+    >
+      {to === 0 ? (
+        <DeletionNotice />
+      ) : from === 0 ? (
+        <WholeRelease file={file} release={to} />
+      ) : (
+        <ReleaseDiff file={file} from={from} to={to} />
+      )}
+    </Card>
+  );
+}
+
+export function WholeRelease({ file, release }: { file: Coordinate; release: number }) {
+  const version = useReading(release, (signal) => readVersion(file, release, signal), ONCE);
+  return <Shown of={version}>{(content) => <ContentDiff before={NO_FILE} after={content} />}</Shown>;
+}
+
+export function DeletionNotice() {
+  return <Notice tone="failed">{t.deletionEffect}</Notice>;
+}

@@ -1,0 +1,80 @@
+import { fileLabel, locate } from "../api/files";
+import { api, call, read, toProblem } from "../api/http";
+import { mutate } from "../api/live";
+import { currentUser } from "../api/rights";
+import type { Change, Coordinate, Rollout } from "../api/types";
+import { at } from "../parts/here";
+import { changesFile } from "../parts/rollouts";
+import { toContentBody, type Content, type ContentBody } from "../text/content";
+import type { Draft } from "./drafts";
+import { requireDueTime, toRolloutRequest, type Plan } from "./plan";
+
+/** An edit of a change request or rollout. Without content, a change request deletes the file. */
+interface FileEdit extends Omit<Coordinate, "environment">, ContentBody {
+  base: number;
+  release?: number;
+  delete?: boolean;
+}
+
+export function toFileEdit({ application, cluster, file }: Coordinate, base: number, content?: Content): FileEdit {
+  return { application, cluster, file, base, ...(content && toContentBody(content)) };
+}
+
+/** Starts a rollout, and returns the address of its page. The request is never sent twice. */
+export async function startRollout(env: string, files: FileEdit[], message: string, plan: Plan): Promise<string> {
+  const path = api`envs/${env}/rollouts`;
+  const list = async () => (await read<{ rollouts: Rollout[] }>(path, { query: { limit: 10 } })).rollouts;
+  const newest = (await list())[0]?.number ?? 0;
+  try {
+    return at.rollout(
+      env,
+      (await mutate<Rollout>("POST", path, { body: { ...toRolloutRequest(plan), message, files } })).number,
+    );
+  } catch (failure) {
+    if (toProblem(failure).code !== "OUTCOME_UNKNOWN") throw failure;
+    const started = (await list().catch(() => [])).find(
+      (rollout) =>
+        rollout.number > newest &&
+        rollout.author === currentUser.value?.name &&
+        rollout.message === message &&
+        files.every((file) => changesFile(rollout, locate(env, file))),
+    );
+    if (!started) throw failure;
+    return at.rollout(env, started.number);
+  }
+}
+
+/** Submits a new change request, or revises a withdrawn one. Returns its id. */
+export async function submitChange(env: string, edits: FileEdit[], message: string, revises?: string): Promise<string> {
+  const changes = api`envs/${env}/changes`;
+  const earlier = revises ? await read<Change>(`${changes}/${revises}`) : undefined;
+  // A deletion has no draft, so it is carried over.
+  const deletions = (earlier?.edits ?? [])
+    .filter((edit) => edit.delete && !edits.some((other) => fileLabel(other) === fileLabel(edit)))
+    .map((edit) => toFileEdit(locate(env, edit), edit.base));
+  const body = { message: message || earlier?.message, edits: [...edits, ...deletions] };
+  const { id } = await (earlier?.state === "DRAFT"
+    ? call<Change>("PUT", `${changes}/${earlier.id}`, { body })
+    : call<Change>("POST", changes, { body }));
+  await mutate("POST", `${changes}/${id}/submit`);
+  return id;
+}
+
+/** Releases or schedules an approved change request, and returns the address of the page that shows the result. */
+export async function releaseChange(env: string, id: string, plan: Plan): Promise<string> {
+  const path = api`envs/${env}/changes/${id}`;
+  if (plan.strategy !== "scheduled")
+    return at.rollout(env, (await mutate<Rollout>("POST", `${path}/rollout`, { body: toRolloutRequest(plan) })).number);
+  await mutate("POST", `${path}/schedule`, { query: { at: requireDueTime(plan) } });
+  return at.change(env, id);
+}
+
+/** Releases drafts together, or requests their approval if there is no plan. Returns the address of the result. */
+export async function submitDrafts(env: string, drafts: Draft[], message: string, plan?: Plan): Promise<string> {
+  const edits = drafts.map(({ file, base, content }) => toFileEdit(file, base.release, content));
+  const revises = drafts.find((draft) => draft.change)?.change;
+  if (plan?.strategy === "scheduled") requireDueTime(plan);
+  else if (plan && !revises) return startRollout(env, edits, message, plan);
+  const id = await submitChange(env, edits, message, revises);
+  return plan ? releaseChange(env, id, plan) : at.change(env, id);
+}

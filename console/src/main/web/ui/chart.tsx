@@ -1,0 +1,46 @@
+import type uPlot from "uplot";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { preferences } from "../parts/preferences";
+import { useTheme } from "./colors";
+
+/** A time in epoch milliseconds, and the value then. Null is a gap. */
+export type Point = [time: number, value: number | null];
+
+export interface ChartProps {
+  label: string;
+  series: { label: string; color: "accent" | "baseline" | "violet"; points: Point[]; stepped?: boolean }[];
+  since: number;
+  until: number;
+  format: (value: number) => string;
+  /** A goal or limit, drawn as a horizontal line. */
+  limit?: { value: number; label: string };
+  /** Events, drawn as vertical lines. */
+  marks?: { time: number; label: string }[];
+  height?: number;
+}
+
+/** A chart over time. The chart library is loaded on first use. */
+export function Chart(props: ChartProps) {
+  const host = useRef<HTMLDivElement>(null);
+  const latest = useRef(props);
+  latest.current = props;
+  const [library, setLibrary] = useState<typeof import("./plot")>();
+  const plot = useRef<uPlot>();
+  const appearance = [useTheme(), preferences.zone, preferences.language, ...props.series.map(({ label }) => label)];
+
+  useEffect(() => void import("./plot").then(setLibrary), []);
+  useEffect(() => {
+    if (!library) return;
+    const element = host.current!;
+    const created = (plot.current = library.createPlot(element, () => latest.current));
+    const observer = new ResizeObserver(() => created.setSize({ width: element.clientWidth, height: created.height }));
+    observer.observe(element);
+    return () => {
+      observer.disconnect();
+      created.destroy();
+    };
+  }, [library, appearance.join()]);
+  useEffect(() => library && plot.current?.setData(library.alignSeries(props)));
+
+  return <div class="chart" ref={host} role="img" aria-busy={!library} aria-label={props.label} />;
+}

@@ -1,0 +1,98 @@
+import { Fragment, type ComponentChildren, type JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { toProblem } from "../api/http";
+import { t } from "../words/words";
+import { Button } from "./button";
+import { Field } from "./fields";
+import { Form, FormValues, type FormProps } from "./form";
+import { ErrorNotice } from "./shown";
+import { Store, useStore } from "./store";
+
+const opened = new Store<JSX.Element | undefined>(undefined);
+
+/** Shows a dialog in place of the one that is open. */
+export function openDialog(dialog: JSX.Element): void {
+  opened.set(<Fragment key={{}}>{dialog}</Fragment>);
+}
+
+export function closeDialog(): void {
+  opened.set(undefined);
+}
+
+export function DialogHost() {
+  return useStore(opened) ?? null;
+}
+
+interface DialogProps {
+  title: string;
+  kind?: "large" | "palette";
+  close?: () => void;
+  children: ComponentChildren;
+}
+
+/** A modal dialog. The focus starts at the element with the class `first`, else at the first field. */
+export function Dialog({ title, kind, close = closeDialog, children }: DialogProps) {
+  const element = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const dialog = element.current!;
+    const opener = document.activeElement as HTMLElement | null;
+    dialog.showModal();
+    const first = dialog.querySelector<HTMLElement>(".first") ?? dialog.querySelector("input, select, textarea");
+    first?.focus({ preventScroll: true });
+    return () => queueMicrotask(() => opener?.focus({ preventScroll: true }));
+  }, []);
+  return (
+    <dialog
+      ref={element}
+      class={kind}
+      aria-label={title}
+      onClose={close}
+      onClick={(event) => kind === "palette" && event.target === element.current && close()}
+    >
+      <header class="row">
+        <h2 class="grow">{title}</h2>
+        <Button iconOnly icon="close" label={t.close} onClick={close} />
+      </header>
+      <div class="stack">{children}</div>
+    </dialog>
+  );
+}
+
+/** A form in a dialog. It closes after a successful submit, unless the submit has opened another dialog. */
+export function FormDialog({ title, large, onSubmit, ...form }: FormProps & { title: string; large?: boolean }) {
+  const submit = async (values: FormValues) => {
+    const self = opened.value;
+    await onSubmit(values);
+    if (opened.value === self) closeDialog();
+  };
+  return (
+    <Dialog title={title} kind={large ? "large" : undefined}>
+      <Form {...form} onSubmit={submit} onCancel={closeDialog} />
+    </Dialog>
+  );
+}
+
+interface Confirmation {
+  action: string;
+  effect: string;
+  asksReason?: boolean;
+  run: (reason: string) => unknown;
+}
+
+/** Names the effect of a destructive action, and runs it after a confirmation. */
+export function confirmAction({ action, effect, asksReason, run }: Confirmation): void {
+  openDialog(
+    <FormDialog title={action} action={action} danger onSubmit={(values) => run(values.text("reason"))}>
+      <p>{effect}</p>
+      {asksReason && <Field name="reason" label={t.reason} maxLength={500} />}
+    </FormDialog>,
+  );
+}
+
+export function showFailure(failure: unknown): void {
+  openDialog(
+    <Dialog title={t.actionFailed}>
+      <ErrorNotice problem={toProblem(failure)} />
+    </Dialog>,
+  );
+}

@@ -1,0 +1,87 @@
+import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
+import { Problem, toProblem } from "../api/http";
+import { t } from "../words/words";
+import { Button } from "./button";
+import { ErrorNotice } from "./shown";
+
+/** The submitted fields of a form, by name. */
+export class FormValues {
+  constructor(private readonly data: FormData) {}
+
+  /** Returns the values of all fields with this name, exactly as they were entered. */
+  all(name: string): string[] {
+    return this.data.getAll(name).filter((value) => typeof value === "string");
+  }
+
+  text(name: string): string {
+    return this.all(name)[0]?.trim() ?? "";
+  }
+
+  number(name: string): number {
+    return Number(this.text(name));
+  }
+
+  has(name: string): boolean {
+    return this.data.has(name);
+  }
+
+  list(name: string): string[] {
+    return splitList(this.text(name));
+  }
+}
+
+/** Splits at commas, including the Chinese one. */
+export function splitList(text: string): string[] {
+  return text
+    .split(/[,，]/)
+    .map((item) => item.trim())
+    .filter(Boolean);
+}
+
+export interface FormProps {
+  /** The label of the submit button. */
+  action: string;
+  danger?: boolean;
+  /** Why the form cannot be submitted. */
+  blocked?: string | false;
+  /** What this throws is shown, and the input stays. */
+  onSubmit: (values: FormValues) => unknown;
+  onCancel?: () => void;
+  children: ComponentChildren;
+}
+
+export function Form({ action, danger, blocked, onSubmit, onCancel, children }: FormProps) {
+  const [busy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<Problem>();
+  const submit = async (event: JSX.TargetedSubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (busy || blocked) return;
+    setBusy(true);
+    setProblem(undefined);
+    try {
+      await onSubmit(new FormValues(new FormData(event.currentTarget)));
+    } catch (failure) {
+      setProblem(toProblem(failure));
+    }
+    setBusy(false);
+  };
+  const submitByKey = (event: JSX.TargetedKeyboardEvent<HTMLFormElement>) => {
+    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    if (!event.repeat) event.currentTarget.requestSubmit();
+  };
+  return (
+    <form class="stack" onSubmit={(event) => void submit(event)} onKeyDown={submitByKey}>
+      {children}
+      <div class="form-actions stack tight">
+        {problem && <ErrorNotice problem={problem} />}
+        <div class="row end">
+          {blocked && <small class="grow">{blocked}</small>}
+          {onCancel && <Button label={t.cancel} onClick={onCancel} />}
+          <Button submit label={action} kind={danger ? "danger" : "primary"} disabled={busy} blocked={blocked} />
+        </div>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,66 @@
+import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import { setQuery } from "../parts/here";
+import { t } from "../words/words";
+import { Count } from "./status";
+
+interface PageProps {
+  title: string;
+  crumbs?: { name: string; to?: string }[];
+  status?: ComponentChildren;
+  actions?: ComponentChildren;
+  children: ComponentChildren;
+}
+
+export function Page({ title, crumbs = [], status, actions, children }: PageProps) {
+  const windowTitle = [title, ...crumbs.map((crumb) => crumb.name).reverse(), "Attune"].join(" · ");
+  useEffect(() => {
+    document.title = windowTitle;
+  }, [windowTitle]);
+  return (
+    <main class="page" id="main" tabIndex={-1}>
+      <header class="title row">
+        <div>
+          <div class="crumbs soft">
+            {crumbs.map(({ name, to }) =>
+              to ? (
+                <a class="quiet" href={to}>
+                  {name}
+                </a>
+              ) : (
+                <span>{name}</span>
+              ),
+            )}
+          </div>
+          <div class="row">
+            <h1>{title}</h1>
+            <div class="row" aria-live="polite">
+              {status}
+            </div>
+          </div>
+        </div>
+        <div class="row">{actions}</div>
+      </header>
+      {children}
+    </main>
+  );
+}
+
+/** The tabs of a page. The selected one is in the query, so a link restores it. */
+export function Tabs({ tabs, chosen }: { tabs: { id: string; name: string; count?: number }[]; chosen: string }) {
+  return (
+    <nav class="tabs" aria-label={t.sections}>
+      {tabs.map(({ id, name, count }, i) => (
+        <button
+          type="button"
+          key={id}
+          aria-current={id === chosen ? "page" : undefined}
+          onClick={() => setQuery({ tab: i === 0 ? undefined : id, key: undefined }, "push")}
+        >
+          {name}
+          <Count of={count} />
+        </button>
+      ))}
+    </nav>
+  );
+}

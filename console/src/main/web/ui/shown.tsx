@@ -1,0 +1,38 @@
+import type { ComponentChildren } from "preact";
+import { Problem } from "../api/http";
+import type { Live } from "../api/live";
+import { t, translate } from "../words/words";
+import { Icon } from "./icon";
+import { clock } from "./time";
+
+/** Shows a failure: its translated error code, followed by the server's detail. */
+export function ErrorNotice({ problem, children }: { problem: Problem; children?: ComponentChildren }) {
+  const meaning = translate(t.problems, problem.code, "");
+  return (
+    <div class="notice trouble" data-tone="failed" role="alert">
+      <Icon name="warning" />
+      <p class="grow">
+        {meaning && <strong>{meaning} </strong>}
+        {problem.message} {!meaning && problem.next}
+        {children}
+      </p>
+    </div>
+  );
+}
+
+interface Props<T> {
+  of: Live<T>;
+  children: (value: T) => ComponentChildren;
+}
+
+/** Renders a loaded value. If a later read fails, the old content stays, with its age. */
+export function Shown<T>({ of, children }: Props<T>) {
+  if (of.value === undefined)
+    return of.problem ? <ErrorNotice problem={of.problem} /> : <p class="waiting">{t.loading}</p>;
+  return (
+    <>
+      {of.problem && of.at && <ErrorNotice problem={of.problem}> {t.notUpdating(clock(of.at))}</ErrorNotice>}
+      {children(of.value)}
+    </>
+  );
+}

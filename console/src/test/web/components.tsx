@@ -1,0 +1,34 @@
+import { doesNotMatch, equal, match } from "node:assert/strict";
+import { test } from "node:test";
+import { render } from "preact-render-to-string";
+import { checkPermission, currentUser } from "../../main/web/api/rights";
+import { ContentDiff } from "../../main/web/parts/difference";
+import { Button } from "../../main/web/ui/button";
+import { Table } from "../../main/web/ui/table";
+
+const diff = (before: string, after: string) =>
+  render(<ContentDiff before={{ text: before, encoding: "utf-8" }} after={{ text: after, encoding: "utf-8" }} />);
+
+test("a diff marks the changed word and draws invisible changes", () => {
+  match(diff("url=db?ssl=false;a=1", "url=db?ssl=true;a=1"), /ssl=<mark>true<\/mark>;a=1/);
+  match(diff("a=1", "a=1 "), /<mark>·<\/mark>/);
+  match(diff("a=1", "a=1\u200b"), /<mark>‹U\+200B›<\/mark>/);
+  match(diff("a=1\n", "a=1\r\n"), /utf-8 LF.*utf-8 CRLF/);
+});
+
+test("a diff shows neither secrets nor markup", () => {
+  doesNotMatch(diff("a={sealed:1.k1.abc}", "a={secret}two words\nb=<img>"), /abc|two|words|<img/);
+});
+
+test("a forbidden button is disabled and names the missing permission", () => {
+  currentUser.set({ name: "ci", grants: [{ environment: "dev*", application: "*", file: "*", verbs: ["edit"] }] });
+  const button = (environment: string) =>
+    render(<Button label="Save" blocked={checkPermission({ environment }, "edit")} />);
+  match(button("prod"), /“edit”.* disabled/);
+  doesNotMatch(button("dev-2"), /disabled/);
+});
+
+test("a table renders one portion of a long list", () => {
+  const html = render(<Table rows={[1, 2, 3, 4, 5]} portion={2} columns={[{ cell: String }]} />);
+  equal(html.match(/<tr/g)?.length, 2);
+});

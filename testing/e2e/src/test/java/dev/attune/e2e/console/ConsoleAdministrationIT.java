@@ -1,0 +1,146 @@
+package dev.attune.e2e.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
+import dev.attune.harness.junit.Needs;
+import dev.attune.model.config.InstanceSpec;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The console's forms for access, settings and notifications take effect on the server. */
+@Needs({"node", Needs.BROWSER})
+class ConsoleAdministrationIT extends ConsoleFixture {
+    private static final String FILE = "envs/dev/apps/orders/files/application.yaml";
+
+    /** The first visit is the setup, because it needs an empty server. */
+    @BeforeAll
+    void firstVisit_leadsToAFileAnInstanceAndAChange() {
+        logIn(server.token());
+        browser.open("");
+        browser.click("Create file");
+        browser.sees("Waiting for an instance");
+        browser.click("Create token");
+        String token =
+                browser.page().getByText("export ATTUNE_TOKEN=").innerText().replace("export ATTUNE_TOKEN=", "");
+        try (AttuneClient client = AttuneClient.builder()
+                .endpoints("http://" + server.endpoint())
+                .token(token)
+                .snapshotDirectory(null)
+                .build()) {
+            Config config = client.config(InstanceSpec.of("orders-1", "dev", "orders"));
+            browser.sees("1 instance");
+            browser.click("Edit application.yaml");
+            browser.click("Edit greeting");
+            browser.write("hi");
+            browser.release();
+            browser.sees("Completed");
+            assertThat(config.getString("greeting", "")).isEqualTo("hi");
+        }
+    }
+
+    @Test
+    void rollbackToken_canOnlyRollBack_untilItIsRevoked() throws Exception {
+        browser.open("admin");
+        browser.click("Create token");
+        browser.fill("Name", "on-call");
+        browser.fill("Environment", "dev");
+        browser.click("rollback");
+        browser.click("Create token");
+        String token = browser.page().locator("dialog pre").innerText();
+
+        logIn(token);
+        browser.turnTo(FILE);
+        assertThat(browser.find("Add key").isDisabled()).isTrue();
+        assertThat(browser.find("Add key").getAttribute("title")).contains("“edit”");
+        browser.click("History");
+        browser.click("Roll back");
+        browser.confirm("Roll back to r1");
+        awaitContent(FILE, "greeting: hello\n");
+        browser.click("on-call");
+        browser.click("Log out");
+        browser.holds("document.querySelector('main.login') !== null");
+        assertThat(browser.text()).doesNotContain("orders", "on-call", "expired");
+
+        logIn(server.token());
+        browser.click("Access");
+        browser.clickInRow("on-call", "Revoke");
+        assertThat(api(token, "GET", "whoami", "").path("name").asText()).isEqualTo("on-call");
+        browser.confirm("Revoke");
+        assertThat(api("GET", "tokens", "").findValuesAsText("name")).doesNotContain("on-call");
+    }
+
+    @Test
+    void editedGroup_keepsItsGrantsOnRawKeys() throws Exception {
+        rest().call("PUT", "/api/v1/groups/team", "{\"keys\": [{\"prefix\": \"locks/\", \"write\": true}]}");
+        browser.open("admin?tab=groups");
+        browser.click("Edit");
+        browser.click("Add grant");
+        browser.fill("Environment", "dev");
+        browser.confirm("Save");
+
+        JsonNode groups = api("GET", "groups", "");
+        assertThat(groups.findValuesAsText("environment")).containsExactly("dev");
+        assertThat(groups.findValuesAsText("prefix")).containsExactly("locks/");
+    }
+
+    @Test
+    void freezeWindow_blocksReleases() throws Exception {
+        server.put("frozen", "shop", "a.yaml", "a: 1\n");
+        browser.open("envs/frozen/settings");
+        browser.fill("Retention (days)", "30");
+        browser.click("Save");
+        browser.sees("Saved");
+        browser.click("Add freeze window");
+        browser.fill("From", "2020-01-01T00:00");
+        browser.fill("Until", "2099-01-01T00:00");
+        browser.fill("Reason", "<b>sale</b>");
+        browser.confirm("Save");
+        browser.click("Applications");
+
+        browser.sees("Releases are frozen until 2099-01-01 00:00:00 +00:00. <b>sale</b>");
+        assertThat(rest().send("PUT", "/api/v1/envs/frozen/apps/shop/files/a.yaml", "a: 2")
+                        .body())
+                .contains("FAILED_PRECONDITION");
+        assertThat(api("GET", "envs/frozen/settings", "").path("keepDays").asInt())
+                .isEqualTo(30);
+    }
+
+    @Test
+    void notificationChannel_deliversATestMessage() throws Exception {
+        List<String> received = new CopyOnWriteArrayList<>();
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/", exchange -> {
+            received.add(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        receiver.start();
+        try {
+            String origin = "http://127.0.0.1:" + receiver.getAddress().getPort();
+            browser.open("envs/notified/notifications");
+            browser.click("Permit destination");
+            browser.fill("Destination", origin);
+            browser.confirm("Save");
+            browser.click("New channel");
+            browser.fill("Name", "deployments");
+            browser.fill("URL", origin + "/hook");
+            browser.click("Save");
+            browser.sees("whsec_");
+            browser.click("Close");
+            browser.click("Send test");
+
+            browser.sees("The receiver accepted the test message");
+            assertThat(received).containsExactly("/hook");
+        } finally {
+            receiver.stop(0);
+        }
+    }
+}

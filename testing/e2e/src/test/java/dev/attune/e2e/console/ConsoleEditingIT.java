@@ -1,0 +1,320 @@
+package dev.attune.e2e.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.client.config.Config;
+import dev.attune.harness.junit.Needs;
+import java.net.http.HttpResponse;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Edits in the console change the intended bytes, and lose nobody's work. */
+@Needs({"node", Needs.BROWSER})
+class ConsoleEditingIT extends ConsoleFixture {
+    private static final Map<String, String> TEMPLATES = Map.of(
+            "properties", "# größe\na=1 \n\npool.limit = %d\nz=9",
+            "yaml", "# 连接池\nbig: 9223372036854775807\npool:\n  limit: %d   # per instance\nz: [9]\n",
+            "json", "{\n\t\"a\": \"😀\",\n\t\"pool\": {\"limit\": %d, \"z\": 1.10}\n}\n",
+            "toml", "a = 'é'\n\n[pool]\nlimit = %d # per instance\nz = 9\n",
+            "xml", "<config><pool>\n  <!-- é -->\n  <limit>%d</limit>\n  <z>9</z>\n</pool></config>\n");
+
+    /** Covers every format in both views. The seed decides which line ends and encoding each one gets. */
+    @Test
+    void anyFormatLineEndAndEncoding_changesOnlyTheValue() throws Exception {
+        long seed = Long.getLong("attune.seed", 1);
+        Random random = new Random(seed);
+        int turn = random.nextInt(12);
+        browser.open("search");
+        for (String format : TEMPLATES.keySet().stream().sorted().toList()) {
+            for (String view : List.of("table", "text")) {
+                List<String> ends = List.of(
+                                List.of("\r\n"), List.of("\r\n", "\n"), List.of(format.equals("toml") ? "\n" : "\r"))
+                        .get(++turn % 3);
+                Charset charset = List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
+                        .get(turn / 3 % 3);
+                String mark = charset.equals(StandardCharsets.UTF_8) && turn % 2 == 0 ? "" : "\uFEFF";
+                String template = mark
+                        + Pattern.compile("\n")
+                                .matcher(TEMPLATES.getOrDefault(format, ""))
+                                .replaceAll(end -> ends.get(random.nextInt(ends.size())));
+                int value = 101 + random.nextInt(100_000);
+                String path = "envs/prod/apps/formats/files/" + view + "." + format;
+                var stored = rest().send(
+                                "PUT",
+                                "/api/v1/" + path,
+                                template.formatted(100).getBytes(charset),
+                                HttpResponse.BodyHandlers.ofString());
+                assertThat(stored.statusCode()).as(stored.body()).isEqualTo(201);
+
+                browser.turnTo(path + "?key=pool.limit&view=" + view);
+                browser.awaitSelection("100");
+                browser.write(Integer.toString(value));
+                browser.release();
+                browser.sees("Completed");
+
+                assertThat(download(path))
+                        .as("seed %d, %s in %s", seed, path, charset)
+                        .isEqualTo(template.formatted(value).getBytes(charset));
+            }
+        }
+    }
+
+    @Test
+    void conflictAfterAReload_keepsTheChosenSideAndAllOtherEdits() {
+        String path = openNewFile("merge", "a=1\r\nb=2\r\nc=3\r\nf=6\r\n");
+        setValue("a", "10");
+        setValue("b", "20");
+        server.put("prod", "merge", "a.properties", "a=11\r\nb=2\r\nc=30\r\nf=60\r\n");
+        browser.open(path);
+        browser.sees("r2 was released while you were editing");
+        assertThat(browser.find("Review and release").isDisabled()).isTrue();
+
+        browser.click("Resolve conflicts");
+        browser.click("Keep mine");
+        browser.confirm("Merge");
+        browser.release();
+
+        awaitContent(path, "a=10\r\nb=20\r\nc=30\r\nf=60\r\n");
+    }
+
+    @Test
+    void secret_isMaskedUntilRevealed_andNeverStoredInTheBrowser() throws Exception {
+        String path = openNewFile("vault", "password={secret}first-password\n");
+        try (Config instance = server.config("vault-1", "prod", "vault")) {
+            browser.turnTo(path + "?tab=instances");
+            browser.click("Effective config");
+            browser.sees("password ••••••");
+            browser.click("Close");
+            browser.click("Content");
+            browser.sees("Reveal");
+            assertThat(browser.page().content()).doesNotContain("first-password");
+            browser.click("Reveal");
+            browser.sees("first-password");
+            browser.click("Close");
+
+            browser.click("Edit password");
+            browser.write("second-password");
+            browser.click("Review and release");
+            browser.sees("Secret changed");
+            assertThat(browser.text() + browser.run("JSON.stringify(localStorage)"))
+                    .doesNotContain("second-password");
+            browser.confirm("Release to prod");
+            browser.sees("Completed");
+
+            assertThat(instance.getString("password", "")).isEqualTo("second-password");
+            assertThat(download(path)).asString(StandardCharsets.UTF_8).startsWith("password={sealed:");
+        }
+    }
+
+    @Test
+    void canaryRule_reachesItsAudience_andIsPromoted() throws Exception {
+        String path = openNewFile("canary", "a=1\n");
+        setValue("a", "2");
+        browser.click("Canary rules");
+        browser.click("New rule");
+        browser.fill("Percent", "100");
+        browser.fill("IP addresses", "10.1.0.0/16");
+        browser.confirm("Start canary");
+
+        assertThat(api("GET", "envs/prod/apps/canary/effective?instance=i&ip=10.1.0.7", "")
+                        .findValuesAsText("value"))
+                .containsExactly("2");
+        assertThat(api("GET", "envs/prod/apps/canary/effective?instance=i&ip=10.2.0.7", "")
+                        .findValuesAsText("value"))
+                .containsExactly("1");
+        browser.click("Promote");
+        browser.confirm("Promote");
+        awaitContent(path, "a=2\n");
+    }
+
+    @Test
+    void file_isUploadedDownloadedDeletedAndRestored(@TempDir Path directory) throws Exception {
+        String path = openNewFile("transfer", "a=1\n");
+        byte[] content = "\uFEFFa=é\r\n".getBytes(StandardCharsets.UTF_16LE);
+        browser.click("More actions");
+        browser.page()
+                .waitForFileChooser(() -> browser.click("Upload"))
+                .setFiles(Files.write(directory.resolve("local"), content));
+        browser.release();
+        browser.sees("Completed");
+        browser.turnTo(path);
+        browser.click("More actions");
+        assertThat(browser.page()
+                        .waitForDownload(() -> browser.click("Download"))
+                        .path())
+                .hasBinaryContent(content);
+
+        browser.click("More actions");
+        browser.click("Delete file");
+        browser.confirm("Delete file");
+        browser.sees("Completed");
+        assertThat(rest().send("GET", "/api/v1/" + path, "").statusCode()).isEqualTo(404);
+
+        browser.turnTo("envs/prod/apps/transfer?tab=deleted");
+        browser.click("transfer / a.properties");
+        browser.click("Restore");
+        browser.confirm("Restore r2");
+        browser.sees("Completed");
+        assertThat(download(path)).isEqualTo(content);
+    }
+
+    @Test
+    void importedFile_isCloned(@TempDir Path directory) throws Exception {
+        browser.open("envs/prod/apps/imported");
+        browser.click("Import files");
+        browser.page()
+                .locator("[type=file]")
+                .setInputFiles(Files.writeString(directory.resolve("db.yaml"), "pool: 4\r\n"));
+        browser.click("Review");
+        browser.confirm("Release to prod");
+        browser.sees("Completed");
+        browser.turnTo("envs/prod/apps/imported");
+        browser.click("More actions");
+        browser.click("Clone application");
+        browser.fill("Application", "cloned");
+        browser.click("Review");
+        browser.confirm("Release to prod");
+
+        awaitContent("envs/prod/apps/cloned/files/db.yaml", "pool: 4\r\n");
+    }
+
+    @Test
+    void changeRequestOfTwoFiles_isWithdrawnEditedAndReleasedInStages() throws Exception {
+        server.put("guarded", "shop", "a.properties", "a=1\n");
+        server.put("guarded", "shop", "b.properties", "old=1\n");
+        api("PUT", "envs/guarded/settings", "{\"approvals\": 1}");
+        browser.open("envs/guarded/apps/shop/files/b.properties");
+        browser.click("Add key");
+        browser.fill("Key", "color");
+        browser.fill("Value", "red #1");
+        browser.confirm("Add to draft");
+        browser.click("Remove old");
+        browser.sees("2 keys changed");
+        browser.turnTo("envs/guarded/apps/shop/files/a.properties");
+        setValue("a", "500");
+        browser.click("Review and release");
+        browser.click("shop / b.properties");
+        browser.confirm("Request approval");
+        assertThat(browser.find("Approve").isDisabled()).as("for the author").isTrue();
+
+        browser.click("Withdraw");
+        browser.confirm("Withdraw");
+        browser.sees("1 500 Not released");
+        setValue("a", "5");
+        browser.click("Review and release");
+        browser.confirm("Request approval");
+        List<String> ids = api("GET", "envs/guarded/changes", "").findValuesAsText("id");
+        assertThat(ids).hasSize(1);
+        String change = "envs/guarded/changes/" + ids.get(0);
+        api(
+                createPublisher("sre"),
+                "POST",
+                change + "/approve?digest="
+                        + api("GET", change, "").path("digest").asText(),
+                "");
+        browser.click("Release…");
+        browser.click("Staged");
+        browser.click("Remove");
+        browser.click("Remove");
+        browser.fill("minutes", "0.01");
+        browser.confirm("Release to guarded");
+
+        JsonNode stage =
+                api("GET", "envs/guarded/rollouts/1", "").path("stages").path(0);
+        assertThat(stage.path("percent").asInt()).isEqualTo(30);
+        assertThat(stage.path("seconds").asDouble()).isEqualTo(0.6);
+        awaitContent("envs/guarded/apps/shop/files/a.properties", "a=5\n");
+        awaitContent("envs/guarded/apps/shop/files/b.properties", "color=red #1\n");
+    }
+
+    @Test
+    void scheduledRelease_waits_andIsRejectedWithAReason() throws Exception {
+        String path = openNewFile("later", "a=1\n");
+        setValue("a", "2");
+        browser.click("Review and release");
+        browser.click("Scheduled");
+        browser.fill("Time", "2099-01-02T03:04");
+        browser.confirm("Schedule release");
+        assertThat(api("GET", "envs/prod/changes", "").findValuesAsText("due")).containsExactly("2099-01-02T03:04:00Z");
+
+        browser.click("Reject");
+        browser.fill("Reason", "too late");
+        browser.confirm("Reject");
+        assertThat(api("GET", "envs/prod/changes", "").findValuesAsText("note")).containsExactly("too late");
+        awaitContent(path, "a=1\n");
+    }
+
+    @Test
+    void flag_isSwitchedOnForTenPercent_andEvaluatedForAUser() {
+        String flags =
+                "{\"flags\": {\r\n  \"new.ui\": {\"state\": \"%s\", \"variants\": {\"on\": true, \"off\": false}, \"defaultVariant\": \"off\"%s}\r\n}}";
+        server.put("prod", "web", "flags.json", flags.formatted("DISABLED", ""));
+        browser.open("envs/prod/flags");
+        browser.click("new.ui");
+        browser.sees("Not released");
+        browser.click("Targeting");
+        browser.click("Percentage");
+        browser.fill("Weight of on", "10");
+        browser.confirm("Add to draft");
+        browser.release();
+        awaitContent(
+                "envs/prod/apps/web/files/flags.json",
+                flags.formatted("ENABLED", ", \"targeting\": {\"fractional\":[[\"on\",10],[\"off\",90]]}"));
+
+        browser.click("Feature flags");
+        browser.click("New flag");
+        browser.fill("Name", "beta");
+        browser.confirm("Add to draft");
+        browser.clickInRow("beta", "Targeting");
+        browser.click("Add rule");
+        browser.fill("Value", "user-7, user-8");
+        browser.confirm("Add to draft");
+        browser.clickInRow("beta", "Evaluate");
+        browser.click("Evaluate");
+        browser.sees("off = false");
+        browser.fill("User attributes", "{\"targetingKey\": \"user-8\"}");
+        browser.click("Evaluate");
+        browser.sees("on = true");
+    }
+
+    @Test
+    void poolPolicy_isCreatedFromTheForm() {
+        server.put("tuned", "orders", "db.properties", "spring.datasource.hikari.maximum-pool-size=10\n");
+        browser.open("envs/tuned/policies");
+        browser.click("New policy");
+        browser.fill("Maximum", "24");
+        browser.click("Review");
+        browser.confirm("Release to tuned");
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            JsonNode policy = api("GET", "envs/tuned/tune", "").path("policies").path(0);
+            assertThat(policy.path("file").asText()).isEqualTo("db.properties");
+            assertThat(policy.path("range").path("max").asInt()).isEqualTo(24);
+        });
+    }
+
+    private String openNewFile(String application, String content) {
+        server.put("prod", application, "a.properties", content);
+        String path = "envs/prod/apps/" + application + "/files/a.properties";
+        browser.open(path);
+        return path;
+    }
+
+    private void setValue(String key, String value) {
+        browser.click("Edit " + key);
+        browser.write(value);
+        browser.press("Enter");
+        browser.sees(value + " Not released");
+    }
+}

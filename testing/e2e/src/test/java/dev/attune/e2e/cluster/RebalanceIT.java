@@ -31,7 +31,7 @@ final class RebalanceIT {
 
     @Test
     void instancesOnTwoOfThreeNodes_areSpreadAndStillGetReleases(@TempDir Path directory) throws Exception {
-        try (ServerCluster cluster = ServerCluster.prepare(3, directory)) {
+        try (ServerCluster cluster = ServerCluster.prepare(3, directory).withArguments("--no-client-balancing")) {
             cluster.start();
             release(cluster, "v=1");
             ServerProcess restarted = cluster.follower();

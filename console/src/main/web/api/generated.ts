@@ -1194,6 +1194,8 @@ export interface components {
             indexPercent?: number;
             /** @description The shares of the memory budget that were full in the last 5 minutes. */
             fullMemoryShares?: string[];
+            /** @description The encryption keys that current releases need and the member lacks. */
+            missingSecretKeys?: string[];
             backups?: components["schemas"]["MemberReportBackups"];
         };
         MemberReportBackups: {
@@ -1608,6 +1610,8 @@ export interface components {
         PurgeResponse: {
             /** Format: int64 */
             revision: number;
+            /** @description Other releases of the file with the same content, which were not deleted. */
+            sameContent: number[];
         };
         QueryResponse: {
             expression: string;

@@ -88,12 +88,12 @@ final class DocumentEditor {
     }
 
     /** Sets a value. Without a requested type it keeps the old type if the value has a spelling of that type. */
-    Document set(String key, String value, @Nullable ValueType requested) {
+    Document set(String key, String value, @Nullable LiteralType requested) {
         if (requested == null && value.equals(part.keys().get(key))) return file;
-        if (!hasTypes()) return write(key, value, ValueType.STRING);
+        if (!hasTypes()) return write(key, value, LiteralType.STRING);
         if (requested == null) return write(key, value, chooseType(key, value));
-        String literal = requested == ValueType.NULL && value.isEmpty() ? "null" : value;
-        if (requested != ValueType.STRING && requested != ValueType.LIST && editor.classify(literal) != requested)
+        String literal = requested == LiteralType.NULL && value.isEmpty() ? "null" : value;
+        if (requested != LiteralType.STRING && requested != LiteralType.LIST && editor.classify(literal) != requested)
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "value: not a " + requested.word() + " in " + file.format() + " (expected: another value or type)");
@@ -105,13 +105,13 @@ final class DocumentEditor {
         SourceNode node = editor.findOrigin(key);
         boolean quoted =
                 node == null || editor.text.startsWith("\"", node.start) || editor.text.startsWith("'", node.start);
-        ValueType type = quoted || !hasTypes() ? ValueType.STRING : ValueType.infer(value);
+        LiteralType type = quoted || !hasTypes() ? LiteralType.STRING : LiteralType.infer(value);
         return node == null
                 ? write(key, value, type)
                 : verifyValue(key, value, type, editor.replace(node, value, type));
     }
 
-    private ValueType chooseType(String key, String value) {
+    private LiteralType chooseType(String key, String value) {
         if (isList(key))
             throw new NotEditableException(
                     key, "is a list (expected: a JSON array as the value, or the key " + key + "[+] to append)");
@@ -124,18 +124,18 @@ final class DocumentEditor {
                 && key.startsWith(holder.key + holder.nextIndex()))
             old = editor.findOrigin(holder.lastChild().key + key.substring((holder.key + holder.nextIndex()).length()));
         if (old == null || old.kind != SourceNode.Kind.SCALAR)
-            return value.equals("[]") ? ValueType.LIST : ValueType.infer(value);
-        boolean otherBase = old.type == ValueType.NUMBER
+            return value.equals("[]") ? LiteralType.LIST : LiteralType.infer(value);
+        boolean otherBase = old.type == LiteralType.NUMBER
                 && OTHER_BASE.matcher(value).matches()
                 && !OTHER_BASE
                         .matcher(editor.text.substring(old.start, old.end))
                         .matches();
-        return old.type == ValueType.STRING || (editor.classify(value) == old.type && !otherBase)
+        return old.type == LiteralType.STRING || (editor.classify(value) == old.type && !otherBase)
                 ? old.type
-                : ValueType.infer(value);
+                : LiteralType.infer(value);
     }
 
-    private Document write(String key, String value, ValueType type) {
+    private Document write(String key, String value, LiteralType type) {
         SourceNode node = editor.find(key);
         if (node != null && !node.children.isEmpty())
             throw new NotEditableException(
@@ -146,11 +146,12 @@ final class DocumentEditor {
                 key, value, type, node == null ? editor.insert(key, value, type) : editor.replace(node, value, type));
     }
 
-    private Document verifyValue(String key, String value, ValueType type, String changed) {
+    private Document verifyValue(String key, String value, LiteralType type, String changed) {
         Document result = parse(key, changed);
         Map<String, String> wanted = new LinkedHashMap<>(part.keys());
         // The reader normalizes a literal such as 1_000, which was written as it was given.
-        boolean literal = type != ValueType.STRING && index < result.documents().size();
+        boolean literal =
+                type != LiteralType.STRING && index < result.documents().size();
         wanted.put(key, literal ? result.documents().get(index).keys().getOrDefault(key, value) : value);
         return verify(key, result, wanted);
     }

@@ -32,7 +32,7 @@ final class JsonEditor extends KeyEditor {
             String value = parser.getText();
             boolean string = token == JsonToken.VALUE_STRING;
             node.kind = SourceNode.Kind.SCALAR;
-            node.type = string ? ValueType.STRING : classify(value);
+            node.type = string ? LiteralType.STRING : classify(value);
             node.end = string ? (int) parser.currentLocation().getCharOffset() : node.start + value.length();
             return;
         }
@@ -52,18 +52,18 @@ final class JsonEditor extends KeyEditor {
     }
 
     @Override
-    ValueType classify(String literal) {
-        if (literal.equals("null")) return ValueType.NULL;
-        return NUMBER.matcher(literal).matches() ? ValueType.NUMBER : ValueType.infer(literal);
+    LiteralType classify(String literal) {
+        if (literal.equals("null")) return LiteralType.NULL;
+        return NUMBER.matcher(literal).matches() ? LiteralType.NUMBER : LiteralType.infer(literal);
     }
 
     @Override
-    String replace(SourceNode node, String value, ValueType type) {
+    String replace(SourceNode node, String value, LiteralType type) {
         return Splice.replace(text, node.start, node.end, spell(value, type));
     }
 
     @Override
-    String insert(String key, String value, ValueType type) {
+    String insert(String key, String value, LiteralType type) {
         SourceNode holder = findHolder(key);
         return syntax.append(holder, listMissingNames(holder, key), spell(value, type));
     }
@@ -73,7 +73,7 @@ final class JsonEditor extends KeyEditor {
         return syntax.remove(findOutermost(node, syntax::isBare));
     }
 
-    private static String spell(String value, ValueType type) {
-        return type == ValueType.STRING ? Splice.quoted(value) : value;
+    private static String spell(String value, LiteralType type) {
+        return type == LiteralType.STRING ? Splice.quoted(value) : value;
     }
 }

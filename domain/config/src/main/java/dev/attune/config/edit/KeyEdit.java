@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param profile the {@link dev.attune.config.format.Part#scope scope} of the document to edit; null for the document that
  *     gives the key to readers without a profile
  */
-public record KeyEdit(String key, @Nullable String value, @Nullable ValueType type, @Nullable String profile) {
+public record KeyEdit(String key, @Nullable String value, @Nullable LiteralType type, @Nullable String profile) {
     private static final int LENGTH_MAX = 1024;
 
     public KeyEdit {

@@ -5,7 +5,7 @@ import dev.attune.model.config.KeyPath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -23,7 +23,7 @@ abstract class KeyEditor {
     /** All nodes but the root, in the order of the text. */
     final List<SourceNode> nodes = new ArrayList<>();
 
-    private final Map<String, SourceNode> byKey = new HashMap<>();
+    private final Map<String, SourceNode> byKey = new LinkedHashMap<>();
 
     KeyEditor(String text) {
         this.text = text;
@@ -42,13 +42,13 @@ abstract class KeyEditor {
     }
 
     /** Returns the type that the format gives this spelling without quotes. */
-    abstract ValueType classify(String literal);
+    abstract LiteralType classify(String literal);
 
     /** Replaces a scalar or an empty map or list. A value that is not a string is written as it is. */
-    abstract String replace(SourceNode node, String value, ValueType type);
+    abstract String replace(SourceNode node, String value, LiteralType type);
 
     /** Adds a key that has no node. */
-    abstract String insert(String key, String value, ValueType type);
+    abstract String insert(String key, String value, LiteralType type);
 
     /** Removes a node, and the maps above it that have nothing else. */
     abstract String remove(SourceNode node);
@@ -106,7 +106,7 @@ abstract class KeyEditor {
     static List<String> listMissingNames(SourceNode holder, String key) {
         List<String> names = KeyPath.names(Splice.relativize(key, holder.key));
         String name = holder.key.isEmpty() ? "the root" : holder.key;
-        if (holder.kind == SourceNode.Kind.SCALAR && holder.type != ValueType.NULL)
+        if (holder.kind == SourceNode.Kind.SCALAR && holder.type != LiteralType.NULL)
             throw new NotEditableException(
                     key, "cannot be added, because " + name + " is a single value (expected: a map or a list)");
         if (holder.kind == SourceNode.Kind.LIST && !names.get(0).equals(holder.nextIndex()))

@@ -69,7 +69,7 @@ public final class KeyEdits {
                 at >= 0 && !file.documents().get(index).keys().containsKey(key);
                 at = key.indexOf("[+]"))
             key = Splice.replace(key, at + 1, at + 2, Integer.toString(editor.countElements(key.substring(0, at))));
-        if (edit.type() == ValueType.LIST || (edit.type() == null && value.startsWith("[") && editor.isList(key)))
+        if (edit.type() == LiteralType.LIST || (edit.type() == null && value.startsWith("[") && editor.isList(key)))
             return setList(file, index, key, value);
         return editor.set(key, value, edit.type());
     }
@@ -90,7 +90,7 @@ public final class KeyEdits {
             throw new NotEditableException(key, "cannot be set to a list in XML (expected: one element at a time)");
         int count = editor.countElements(key);
         requireAffordable(Math.max(count, elements.size()), (long) file.bytes().size() + array.length());
-        Document result = editor.hasTypes() && !editor.isList(key) ? editor.set(key, "[]", ValueType.LIST) : file;
+        Document result = editor.hasTypes() && !editor.isList(key) ? editor.set(key, "[]", LiteralType.LIST) : file;
         for (KeyOutline.Entry each : elements)
             result = new DocumentEditor(result, index, KeyEdits::allowNoOtherKey)
                     .set(key + each.key(), each.value(), each.type());

@@ -36,7 +36,7 @@ public final class KeyOutline {
             String key,
             String value,
             String literal,
-            ValueType type,
+            LiteralType type,
             String comment,
             String profile,
             TextPosition start,
@@ -81,11 +81,14 @@ public final class KeyOutline {
         SourceNode shown = own == null ? editor.findHolder(key) : own;
         if (own == null && !shown.alias && !shown.inherited.isEmpty()) shown = shown.inherited.get(0);
         SourceNode source = editor.findOrigin(key);
-        ValueType type =
-                source == null ? ValueType.STRING : source.kind == SourceNode.Kind.LIST ? ValueType.LIST : source.type;
-        String literal = type == ValueType.LIST
+        LiteralType type = source == null
+                ? LiteralType.STRING
+                : source.kind == SourceNode.Kind.LIST ? LiteralType.LIST : source.type;
+        String literal = type == LiteralType.LIST
                 ? "[]"
-                : source == null || type == ValueType.STRING ? value : editor.text.substring(source.start, source.end);
+                : source == null || type == LiteralType.STRING
+                        ? value
+                        : editor.text.substring(source.start, source.end);
         return new Entry(
                 key,
                 value,

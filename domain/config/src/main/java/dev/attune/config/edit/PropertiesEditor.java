@@ -2,7 +2,7 @@ package dev.attune.config.edit;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Properties;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Properties: the last line of a key counts, so that is the one changed; removal takes all of them. */
 final class PropertiesEditor extends KeyEditor {
     /** The entries that have a key and no separator. */
-    private final Set<SourceNode> bare = new HashSet<>();
+    private final Set<SourceNode> bare = new LinkedHashSet<>();
 
     PropertiesEditor(String text) {
         super(text);
@@ -23,19 +23,19 @@ final class PropertiesEditor extends KeyEditor {
     }
 
     @Override
-    ValueType classify(String literal) {
-        return ValueType.STRING;
+    LiteralType classify(String literal) {
+        return LiteralType.STRING;
     }
 
     @Override
-    String replace(SourceNode node, String value, ValueType type) {
+    String replace(SourceNode node, String value, LiteralType type) {
         boolean signed = text.substring(node.entryStart, node.start).matches("(?s).*[^\\\\][=:]\\s*");
         String escape = !signed && (value.startsWith("=") || value.startsWith(":")) ? "\\" : "";
         return Splice.replace(text, node.start, node.end, (bare.contains(node) ? "=" : escape) + escaped(value, false));
     }
 
     @Override
-    String insert(String key, String value, ValueType type) {
+    String insert(String key, String value, LiteralType type) {
         return Splice.closed(text) + escaped(key, true) + "=" + escaped(value, false) + "\n";
     }
 

@@ -25,7 +25,7 @@ final class SourceNode {
     final int entryStart;
 
     Kind kind = Kind.SCALAR;
-    ValueType type = ValueType.STRING;
+    LiteralType type = LiteralType.STRING;
     /** The offset of the value. */
     int start;
     /** The offset after the value. */

@@ -3,8 +3,8 @@ package dev.attune.config.edit;
 import dev.attune.config.format.Document;
 import dev.attune.model.Bytes;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,8 +21,8 @@ final class TomlEditor extends KeyEditor {
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d([Tt ]" + TIME + "([Zz]|[-+]\\d\\d:\\d\\d)?)?|" + TIME);
 
     private final InlineSyntax syntax;
-    private final Map<String, SourceNode> tableArrays = new HashMap<>();
-    private final Set<SourceNode> tables = new HashSet<>();
+    private final Map<String, SourceNode> tableArrays = new LinkedHashMap<>();
+    private final Set<SourceNode> tables = new LinkedHashSet<>();
     private int at;
 
     TomlEditor(String text) {
@@ -128,22 +128,22 @@ final class TomlEditor extends KeyEditor {
     }
 
     @Override
-    ValueType classify(String literal) {
-        if (DATE.matcher(literal).matches()) return ValueType.DATE;
-        return NUMBER.matcher(literal).matches() ? ValueType.NUMBER : ValueType.infer(literal);
+    LiteralType classify(String literal) {
+        if (DATE.matcher(literal).matches()) return LiteralType.DATE;
+        return NUMBER.matcher(literal).matches() ? LiteralType.NUMBER : LiteralType.infer(literal);
     }
 
     @Override
-    String replace(SourceNode node, String value, ValueType type) {
+    String replace(SourceNode node, String value, LiteralType type) {
         if (tables.contains(node)) throw new NotEditableException(node.key, "is a table (expected: a key below it)");
-        boolean singleQuotes = type == ValueType.STRING
+        boolean singleQuotes = type == LiteralType.STRING
                 && text.charAt(node.start) == '\''
                 && value.chars().noneMatch(c -> c == '\'' || Character.isISOControl(c));
         return Splice.replace(text, node.start, node.end, singleQuotes ? "'" + value + "'" : spell(value, type));
     }
 
     @Override
-    String insert(String key, String value, ValueType type) {
+    String insert(String key, String value, LiteralType type) {
         SourceNode holder = findHolder(key);
         List<String> names = listMissingNames(holder, key);
         String literal = spell(value, type);
@@ -182,7 +182,7 @@ final class TomlEditor extends KeyEditor {
         return BARE_NAME.matcher(name).matches() ? name : Splice.quoted(name);
     }
 
-    private static String spell(String value, ValueType type) {
-        return type == ValueType.STRING ? Splice.quoted(value) : value;
+    private static String spell(String value, LiteralType type) {
+        return type == LiteralType.STRING ? Splice.quoted(value) : value;
     }
 }

@@ -2,7 +2,7 @@ package dev.attune.config.edit;
 
 import dev.attune.config.format.XmlDoctype;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +36,7 @@ final class XmlEditor extends KeyEditor {
     }
 
     private final String markup;
-    private final Map<SourceNode, Element> elements = new HashMap<>();
+    private final Map<SourceNode, Element> elements = new LinkedHashMap<>();
 
     XmlEditor(String text) {
         super(text);
@@ -87,9 +87,9 @@ final class XmlEditor extends KeyEditor {
             attribute.end = each.end(2) - 1;
             nodes.add(attribute);
         }
-        Map<String, Integer> counts = new HashMap<>();
+        Map<String, Integer> counts = new LinkedHashMap<>();
         for (Element child : element.children) counts.merge(stripPrefix(child.name), 1, Integer::sum);
-        Map<String, Integer> seen = new HashMap<>();
+        Map<String, Integer> seen = new LinkedHashMap<>();
         for (Element child : element.children) {
             String name = stripPrefix(child.name);
             if (counts.getOrDefault(name, 0) > 1) name += "[" + (seen.merge(name, 1, Integer::sum) - 1) + "]";
@@ -102,8 +102,8 @@ final class XmlEditor extends KeyEditor {
     }
 
     @Override
-    ValueType classify(String literal) {
-        return ValueType.STRING;
+    LiteralType classify(String literal) {
+        return LiteralType.STRING;
     }
 
     @Override
@@ -117,7 +117,7 @@ final class XmlEditor extends KeyEditor {
     }
 
     @Override
-    String replace(SourceNode node, String value, ValueType type) {
+    String replace(SourceNode node, String value, LiteralType type) {
         Element element = elements.get(node);
         if (element == null)
             return Splice.replace(text, node.start, node.end, escapeAttribute(value, text.charAt(node.end)));
@@ -144,7 +144,7 @@ final class XmlEditor extends KeyEditor {
     }
 
     @Override
-    String insert(String key, String value, ValueType type) {
+    String insert(String key, String value, LiteralType type) {
         SourceNode holder = findHolder(key);
         // An index after a single element asks for its sibling.
         if (holder.parent != null && key.startsWith("[", holder.key.length())) holder = holder.parent;

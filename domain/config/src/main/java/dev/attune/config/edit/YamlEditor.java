@@ -1,7 +1,7 @@
 package dev.attune.config.edit;
 
 import dev.attune.config.format.YamlScalar;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,30 +26,30 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /** Edits YAML, and keeps anchors, tags and the style of quotes. It scans events, because only they locate an alias. */
 final class YamlEditor extends KeyEditor {
     private static final Resolver RESOLVER = new Resolver();
-    private static final Map<Tag, ValueType> TYPES = Map.of(
+    private static final Map<Tag, LiteralType> TYPES = Map.of(
             Tag.STR,
-            ValueType.STRING,
+            LiteralType.STRING,
             Tag.INT,
-            ValueType.NUMBER,
+            LiteralType.NUMBER,
             Tag.FLOAT,
-            ValueType.NUMBER,
+            LiteralType.NUMBER,
             Tag.BOOL,
-            ValueType.BOOLEAN,
+            LiteralType.BOOLEAN,
             Tag.NULL,
-            ValueType.NULL,
+            LiteralType.NULL,
             Tag.TIMESTAMP,
-            ValueType.DATE);
+            LiteralType.DATE);
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./][A-Za-z0-9_./+@% -]*(?<! )");
     /** An anchor or a tag. */
     private static final Pattern PROPERTY = Pattern.compile("!<[^>]*>|[&!][^\\s,\\[\\]{}]*");
 
     private final InlineSyntax syntax;
     private final Parser parser;
-    private final Map<String, SourceNode> anchors = new HashMap<>();
+    private final Map<String, SourceNode> anchors = new LinkedHashMap<>();
     /** For each node, the offset after its colon or dash and after its anchor and tag. */
-    private final Map<SourceNode, Integer> headEnds = new HashMap<>();
+    private final Map<SourceNode, Integer> headEnds = new LinkedHashMap<>();
 
-    private final Map<SourceNode, Tag> tags = new HashMap<>();
+    private final Map<SourceNode, Tag> tags = new LinkedHashMap<>();
     // Marks count code points, so each conversion continues from the last.
     private int lastCodePoint;
     private int lastOffset;
@@ -96,7 +96,7 @@ final class YamlEditor extends KeyEditor {
 
     private void scanScalar(SourceNode node, ScalarEvent scalar, int head) {
         node.kind = SourceNode.Kind.SCALAR;
-        node.type = TYPES.getOrDefault(resolveTag(scalar), ValueType.STRING);
+        node.type = TYPES.getOrDefault(resolveTag(scalar), LiteralType.STRING);
         if (scalar.getTag() != null) tags.put(node, resolveTag(scalar));
         if (scalar.isPlain() && scalar.getValue().isEmpty()) {
             node.start = head;
@@ -155,14 +155,14 @@ final class YamlEditor extends KeyEditor {
     }
 
     @Override
-    ValueType classify(String literal) {
+    LiteralType classify(String literal) {
         return literal.equals(literal.strip())
-                ? TYPES.getOrDefault(RESOLVER.resolve(NodeId.scalar, literal, true), ValueType.STRING)
-                : ValueType.STRING;
+                ? TYPES.getOrDefault(RESOLVER.resolve(NodeId.scalar, literal, true), LiteralType.STRING)
+                : LiteralType.STRING;
     }
 
     @Override
-    String replace(SourceNode node, String value, ValueType type) {
+    String replace(SourceNode node, String value, LiteralType type) {
         Tag tag = tags.get(node);
         String changed =
                 replaceValue(node, isBlock(node) ? spellBlock(node, value, type) : spellLike(node, value, type));
@@ -179,15 +179,15 @@ final class YamlEditor extends KeyEditor {
         return Splice.replace(text, node.start, node.end, node.start == node.end ? " " + literal : literal);
     }
 
-    private String spellLike(SourceNode old, String value, ValueType type) {
-        if (type != ValueType.STRING) return value;
+    private String spellLike(SourceNode old, String value, LiteralType type) {
+        if (type != LiteralType.STRING) return value;
         if (text.startsWith("'", old.start) && isPrintable(value)) return "'" + value.replace("'", "''") + "'";
         if (text.startsWith("\"", old.start)) return Splice.quoted(value);
         return Tag.STR.equals(tags.get(old)) && PLAIN.matcher(value).matches() ? value : spell(value, type);
     }
 
     /** Keeps the comment in the header of a block, and keeps the block if the new value has several lines. */
-    private String spellBlock(SourceNode old, String value, ValueType type) {
+    private String spellBlock(SourceNode old, String value, LiteralType type) {
         int headerEnd = Splice.contentEnd(text, old.start);
         String comment = text.substring(old.start, headerEnd).replaceFirst("\\S+", "");
         boolean fits = value.contains("\n")
@@ -213,21 +213,21 @@ final class YamlEditor extends KeyEditor {
         return node.start < node.end && "|>".indexOf(text.charAt(node.start)) >= 0;
     }
 
-    private String spell(String value, ValueType type) {
+    private String spell(String value, LiteralType type) {
         boolean plain =
-                type != ValueType.STRING || (PLAIN.matcher(value).matches() && classify(value) == ValueType.STRING);
+                type != LiteralType.STRING || (PLAIN.matcher(value).matches() && classify(value) == LiteralType.STRING);
         return plain ? value : Splice.quoted(value);
     }
 
     private String spellName(String name) {
         if (Splice.isIndex(name)) return name.substring(1, name.length() - 1);
-        return name.matches("[A-Za-z_][A-Za-z0-9_-]*") && classify(name) == ValueType.STRING
+        return name.matches("[A-Za-z_][A-Za-z0-9_-]*") && classify(name) == LiteralType.STRING
                 ? name
                 : Splice.quoted(name);
     }
 
     @Override
-    String insert(String key, String value, ValueType type) {
+    String insert(String key, String value, LiteralType type) {
         SourceNode holder = findHolder(key);
         if (holder.alias && holder.kind == SourceNode.Kind.LIST)
             throw new NotEditableException(

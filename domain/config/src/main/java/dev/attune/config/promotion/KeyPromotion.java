@@ -3,8 +3,8 @@ package dev.attune.config.promotion;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.edit.LiteralType;
 import dev.attune.config.edit.SecretMarks;
-import dev.attune.config.edit.ValueType;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.Part;
@@ -14,7 +14,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.MergedKeys;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,7 +48,7 @@ public final class KeyPromotion {
 
     /** Returns the keys by {@link #identify id}. Of the documents of one profile, later ones override earlier ones. */
     private Map<String, KeyOutline.Entry> index(Document file) {
-        Map<String, MergedKeys> merged = new HashMap<>();
+        Map<String, MergedKeys> merged = new LinkedHashMap<>();
         for (int i = file.documents().size() - 1; i >= 0; i--) {
             Part part = file.documents().get(i);
             merged.computeIfAbsent(part.scope(), scope -> new MergedKeys()).add(part.keys());
@@ -110,7 +109,7 @@ public final class KeyPromotion {
      * @throws AttuneException {@code FAILED_PRECONDITION} with a key that cannot be promoted alone
      */
     public Document apply(List<KeyDifference> selected) {
-        Map<String, String> wanted = new HashMap<>();
+        Map<String, String> wanted = new LinkedHashMap<>();
         targetKeys.forEach((id, entry) -> wanted.put(id, entry.value()));
         List<KeyEdit> edits = new ArrayList<>();
         List<KeyEdit> additions = new ArrayList<>();
@@ -129,7 +128,7 @@ public final class KeyPromotion {
                     .add(new KeyEdit(
                             each.key(),
                             mark ? value : from.literal(),
-                            mark ? ValueType.STRING : from.type(),
+                            mark ? LiteralType.STRING : from.type(),
                             each.profile()));
         }
         edits.addAll(listRemovals(target == null ? sourceKeys : targetKeys, new TreeSet<>(wanted.keySet())));

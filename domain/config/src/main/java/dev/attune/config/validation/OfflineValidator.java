@@ -21,7 +21,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,13 +47,13 @@ public final class OfflineValidator {
 
     private final Map<Coordinate, Input> files;
     private final Set<String> completeApplications;
-    private final Map<Coordinate, FileSchema> schemas = new HashMap<>();
-    private final Map<Coordinate, Layer> layers = new HashMap<>();
+    private final Map<Coordinate, FileSchema> schemas = new LinkedHashMap<>();
+    private final Map<Coordinate, Layer> layers = new LinkedHashMap<>();
 
     /** @param completeApplications the applications whose files are all given, so that a missing one is an error */
     public OfflineValidator(Map<Coordinate, Input> files, Set<String> completeApplications) {
-        this.files = Map.copyOf(files);
-        this.completeApplications = Set.copyOf(completeApplications);
+        this.files = new LinkedHashMap<>(files);
+        this.completeApplications = new TreeSet<>(completeApplications);
     }
 
     public Result validate(Coordinate file) {

@@ -43,7 +43,7 @@ final class EditPropertiesTest {
         forEachFile((written, file) -> {
             RandomFile.Value old = pick(written.values);
             String value = (pick(PIECES) + pick(PIECES) + pick(PIECES) + pick(PIECES)).strip();
-            Document result = KeyEdits.apply(file, new KeyEdit(old.key(), value, ValueType.STRING, null));
+            Document result = KeyEdits.apply(file, new KeyEdit(old.key(), value, LiteralType.STRING, null));
 
             assertThat(result.keys()).containsEntry(old.key(), value).hasSize(written.values.size());
             assertThat(result.text())
@@ -72,19 +72,20 @@ final class EditPropertiesTest {
     @Test
     void removal_keepsAllOtherValuesAndCommentLines() {
         forEachFile((written, file) -> {
-            int index = random.nextInt(written.values.size());
-            Document result = KeyEdits.apply(
-                    file, KeyEdit.remove(written.values.get(index).key()));
-            List<String> others = new ArrayList<>(file.values());
-            others.remove(index);
+            for (int index = 0; index < written.values.size(); index++) {
+                Document result = KeyEdits.apply(
+                        file, KeyEdit.remove(written.values.get(index).key()));
+                List<String> others = new ArrayList<>(file.values());
+                others.remove(index);
 
-            assertThat(result.values().stream().filter(value -> !value.isEmpty()))
-                    .containsExactlyElementsOf(others);
-            assertThat(written.commentLines).allMatch(result.text()::contains);
-            // An emptied map or list is the only thing that a removal writes.
-            assertThat(file.text())
-                    .containsSubsequence(
-                            result.text().replaceAll(" ?(\\[]|\\{})", "").split("", 0));
+                assertThat(result.values().stream().filter(value -> !value.isEmpty()))
+                        .containsExactlyElementsOf(others);
+                assertThat(written.commentLines).allMatch(result.text()::contains);
+                // An emptied map or list is the only thing that a removal writes.
+                assertThat(file.text())
+                        .containsSubsequence(
+                                result.text().replaceAll(" ?(\\[]|\\{})", "").split("", 0));
+            }
         });
     }
 

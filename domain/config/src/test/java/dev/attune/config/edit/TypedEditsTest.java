@@ -93,10 +93,10 @@ a: &x {t: 1}¶b: {<<: *x} ¦ b.t ¦ - ¦ comes from an anchor
     void namedType_overridesTheOldTypeOrIsRefused() {
         Document file = parse("json", "{\"a\": \"1\"}");
 
-        assertThat(KeyEdits.apply(file, new KeyEdit("a", "1", ValueType.NUMBER, null))
+        assertThat(KeyEdits.apply(file, new KeyEdit("a", "1", LiteralType.NUMBER, null))
                         .text())
                 .isEqualTo("{\"a\": 1}");
-        assertThatThrownBy(() -> KeyEdits.apply(file, new KeyEdit("a", "1, \"b\": 2", ValueType.NUMBER, null)))
+        assertThatThrownBy(() -> KeyEdits.apply(file, new KeyEdit("a", "1, \"b\": 2", LiteralType.NUMBER, null)))
                 .hasMessageContaining("not a number");
     }
 
@@ -142,7 +142,7 @@ a: &x {t: 1}¶b: {<<: *x} ¦ b.t ¦ - ¦ comes from an anchor
                                 "size",
                                 "10",
                                 "1_0",
-                                ValueType.NUMBER,
+                                LiteralType.NUMBER,
                                 "threads\neach",
                                 "",
                                 new TextPosition(2, 7),
@@ -151,7 +151,7 @@ a: &x {t: 1}¶b: {<<: *x} ¦ b.t ¦ - ¦ comes from an anchor
                                 "😀",
                                 "x",
                                 "x",
-                                ValueType.STRING,
+                                LiteralType.STRING,
                                 "",
                                 "prod",
                                 new TextPosition(5, 5),

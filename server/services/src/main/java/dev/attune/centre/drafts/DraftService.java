@@ -13,8 +13,8 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.edit.LiteralType;
 import dev.attune.config.edit.SecretMarks;
-import dev.attune.config.edit.ValueType;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
@@ -103,7 +103,7 @@ public final class DraftService {
         return new KeyEdit(
                 ApiValues.orEmpty(edit.key()),
                 edit.value(),
-                type == null ? null : ValueType.parse(type),
+                type == null ? null : LiteralType.parse(type),
                 edit.profile());
     }
 

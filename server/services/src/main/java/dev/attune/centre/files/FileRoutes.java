@@ -15,7 +15,7 @@ import dev.attune.api.files.PublishResponse;
 import dev.attune.api.files.ReleaseList;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.edit.KeyEdit;
-import dev.attune.config.edit.ValueType;
+import dev.attune.config.edit.LiteralType;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.http.ApiHeader;
@@ -170,10 +170,10 @@ public final class FileRoutes implements Routes {
     }
 
     private static KeyEdit readKeyEdit(Request request, @Nullable String value) {
-        ValueType type = value == null
+        LiteralType type = value == null
                 ? null
                 : request.query("type")
-                        .map(word -> FileRequests.checked(() -> ValueType.parse(word)))
+                        .map(word -> FileRequests.checked(() -> LiteralType.parse(word)))
                         .orElse(null);
         return new KeyEdit(
                 request.path("key"), value, type, request.query("profile").orElse(null));

@@ -7,7 +7,7 @@ import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.output.ApiResponse;
-import dev.attune.config.edit.ValueType;
+import dev.attune.config.edit.LiteralType;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class KeyCommands {
                 names = "--type",
                 paramLabel = "TYPE",
                 description = "string, number, boolean, null, date or list (default: the type of the old value).")
-        @Nullable ValueType type;
+        @Nullable LiteralType type;
 
         @Option(names = "--profile", paramLabel = "NAME", description = "Use the document of this Spring profile.")
         @Nullable String profile;

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The type of a value as its file spells it. Properties and XML have only strings. */
-public enum ValueType {
+public enum LiteralType {
     STRING,
     NUMBER,
     BOOLEAN,
@@ -16,8 +16,8 @@ public enum ValueType {
     private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?");
 
     /** Returns the type that a word such as {@code number} names, in any letter case. */
-    public static ValueType parse(String word) {
-        for (ValueType each : values()) if (each.name().equalsIgnoreCase(word)) return each;
+    public static LiteralType parse(String word) {
+        for (LiteralType each : values()) if (each.name().equalsIgnoreCase(word)) return each;
         throw new IllegalArgumentException("type: unknown (expected: string, number, boolean, null, date or list)");
     }
 
@@ -27,7 +27,7 @@ public enum ValueType {
     }
 
     /** Returns the type of a new value. Only spellings that mean the same in all formats are not strings. */
-    static ValueType infer(String value) {
+    static LiteralType infer(String value) {
         if (value.equals("true") || value.equals("false")) return BOOLEAN;
         return DECIMAL.matcher(value).matches() ? NUMBER : STRING;
     }

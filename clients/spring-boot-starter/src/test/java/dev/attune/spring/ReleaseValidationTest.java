@@ -61,7 +61,8 @@ class ReleaseValidationTest {
         private String url = "none";
         private String derived = "";
 
-        @Max(10) int retries = 3;
+        @Max(10)
+        int retries = 3;
 
         Pay() {
             EFFECTS.add("new Pay");
@@ -121,7 +122,8 @@ class ReleaseValidationTest {
             if (low < 0) throw new IllegalArgumentException("low is negative: " + low);
         }
 
-        @AssertTrue(message = "low <= high") boolean isOrdered() {
+        @AssertTrue(message = "low <= high")
+        boolean isOrdered() {
             return low <= high;
         }
     }
@@ -129,7 +131,8 @@ class ReleaseValidationTest {
     @Validated
     @ConfigurationProperties("captcha")
     static class Captcha {
-        @Max(100) int length;
+        @Max(100)
+        int length;
 
         public void setLength(int length) {
             this.length = length;
@@ -168,7 +171,7 @@ class ReleaseValidationTest {
     static void start() throws Exception {
         server = TestServer.start();
         server.put("test", "checked", "application.yaml", "pay.url: good\nmail.host: a\n");
-        context = app(server, "checked", Application.class);
+        context = app(server, "checked", Application.class, "spring.jmx.enabled=true", "spring.jmx.unique-names=true");
     }
 
     @AfterAll
@@ -197,6 +200,7 @@ class ReleaseValidationTest {
             captcha.length: 500                              | captcha.length: 500
             spring.task.execution.pool.core-size: 2O         | spring.task.execution.pool.core-size:
             spring.lifecycle.timeout-per-shutdown-phase: a   | spring.lifecycle.timeout-per-shutdown-phase:
+            management.endpoint.health.group.r.include: dbb  | health contributors
             spring.main.banner-mode: loud                    | spring.main.banner-mode:
             """)
     void invalidRelease_isRejected_withoutRunningApplicationCode(String line, String reason) throws Exception {
@@ -206,6 +210,12 @@ class ReleaseValidationTest {
                 .contains(reason);
         assertThat(EFFECTS).isEmpty();
         assertThat(context.getBean(Pay.class).url).isEqualTo("good");
+    }
+
+    @Test
+    void healthGroupOfExistingContributors_isAccepted() throws Exception {
+        release(server, context, "management.endpoint.health.group.r.include: ping, diskSpace");
+        assertThat(context.getBean(Config.class).rejectedUpdate()).isEmpty();
     }
 
     @Test

@@ -120,8 +120,23 @@ final class ConfigCodecTest {
     }
 
     @Test
-    void names_areOpaqueAndNeverPaths() {
-        for (String bad : List.of("", ".", "..", "a..b", "a/b", "a b", "é", "a\0", "a".repeat(129)))
+    void fileNames_neverLeaveTheirFolder() {
+        for (String bad : List.of(
+                "",
+                ".",
+                "..",
+                "a..b",
+                "/a",
+                "a/",
+                "a//b",
+                "../a",
+                "a/../b",
+                "a/./b",
+                "a\\b",
+                "a b",
+                "é",
+                "a\0",
+                "a".repeat(129)))
             assertThatThrownBy(() -> new Coordinate("prod", "orders", "default", bad))
                     .as(bad)
                     .isInstanceOf(IllegalArgumentException.class)

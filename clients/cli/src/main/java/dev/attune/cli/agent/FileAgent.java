@@ -4,6 +4,7 @@ import dev.attune.cli.process.ShellCommand;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigParticipant;
 import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.client.config.ConfigSource;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
@@ -51,6 +52,11 @@ public final class FileAgent implements ConfigParticipant {
     public synchronized Optional<String> prepare(ConfigChange change) {
         Optional<String> refusal = attempt(() -> {
             Map<String, Bytes> files = PlaintextFiles.of(change.after());
+            // At startup, a misspelled or renamed application looks like one whose files were all deleted.
+            if (files.isEmpty()
+                    && change.before().source() != ConfigSource.CENTRE
+                    && !directory.findDifferences(files).isEmpty())
+                return Optional.of("the application has no files; check its name");
             return isCurrent(files) ? Optional.empty() : check(files);
         });
         refusal.ifPresent(reason -> log.accept("rejected " + describe(change) + ": " + reason));

@@ -4,10 +4,13 @@ import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.pattern.parser.Parser;
 import ch.qos.logback.core.spi.ScanException;
 import dev.attune.spring.source.PropertyDiff;
+import java.lang.reflect.Method;
 import java.nio.charset.Charset;
 import java.text.SimpleDateFormat;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -19,9 +22,11 @@ import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.io.FileSystemResource;
-import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Rejects values that pass all properties classes, but on which Spring Boot fails at the next start. These are keys that
@@ -29,9 +34,16 @@ import org.springframework.util.ClassUtils;
  */
 final class StartupRules {
     private static final String SERVER = "(management\\.)?server\\.";
+    private static final String HEALTH_REGISTRY = "healthContributorRegistry";
     private static final int PORT_MAX = 65_535;
 
-    private final ResourceLoader resources;
+    private static final Map<String, String> CACHE_LIBRARIES = Map.of(
+            "redis", "org.springframework.data.redis.cache.RedisCacheManager",
+            "caffeine", "com.github.benmanes.caffeine.cache.Caffeine",
+            "hazelcast", "com.hazelcast.core.HazelcastInstance",
+            "jcache", "javax.cache.Caching");
+
+    private final ApplicationContext context;
 
     /** Rules for keys that no properties bean binds. */
     private final List<Rule<?>> environmentRules = List.of(
@@ -94,6 +106,14 @@ final class StartupRules {
                     level -> level.matches(
                             "(?i)\\d+|TRANSACTION_(NONE|READ_(UN)?COMMITTED|REPEATABLE_READ|SERIALIZABLE|SQL_SERVER_\\w+)")),
             requires("spring\\.datasource\\.type", "a DataSource class", this::isDataSource),
+            requires(
+                    "spring\\.cache\\.type",
+                    "a cache whose library is on the class path",
+                    type -> isClass(CACHE_LIBRARIES.getOrDefault(type.toLowerCase(Locale.ROOT), Map.class.getName()))),
+            requires(
+                    "management\\.endpoint\\.health\\.group\\.\\w+\\.(in|ex)clude(\\[\\d+])?",
+                    "names of health contributors",
+                    names -> Arrays.stream(names.split(",")).map(String::strip).allMatch(this::mayBeHealthContributor)),
             requires("spring\\.jackson\\.dateformat", "a date pattern or a class", this::isDateFormat));
 
     /** @param keys matches names in lower case and without dashes */
@@ -118,8 +138,8 @@ final class StartupRules {
         }
     }
 
-    StartupRules(ResourceLoader resources) {
-        this.resources = resources;
+    StartupRules(ApplicationContext context) {
+        this.context = context;
     }
 
     /**
@@ -156,19 +176,36 @@ final class StartupRules {
     /** Checks local locations only. Inline certificates and other protocols pass. */
     private boolean mayExist(String location) {
         if (location.startsWith("classpath:") || location.startsWith("file:"))
-            return resources.getResource(location).exists();
+            return context.getResource(location).exists();
         return location.contains(":")
                 || location.contains("-----BEGIN")
                 || new FileSystemResource(location).exists()
-                || resources.getResource("classpath:" + location).exists();
+                || context.getResource("classpath:" + location).exists();
     }
 
     private boolean isClass(String name) {
-        return ClassUtils.isPresent(name, resources.getClassLoader());
+        return ClassUtils.isPresent(name, context.getClassLoader());
+    }
+
+    /** A contributor that a setting turns on may not exist until the next start. */
+    private boolean mayBeHealthContributor(String path) {
+        String name = path.replaceFirst("/.*", "");
+        Environment settings = context.getEnvironment();
+        if (name.matches("\\*?|(liveness|readiness)State")
+                || !context.containsBean(HEALTH_REGISTRY)
+                || settings.getProperty(
+                        "management.health." + name.toLowerCase(Locale.ROOT) + ".enabled", Boolean.class, false)
+                || !settings.getProperty("management.endpoint.health.validate-group-membership", Boolean.class, true))
+            return true;
+        // The registry's type differs between Spring Boot 3 and 4.
+        Object registry = context.getBean(HEALTH_REGISTRY);
+        Method lookup = ClassUtils.getMethod(registry.getClass(), "getContributor", String.class);
+        ReflectionUtils.makeAccessible(lookup);
+        return ReflectionUtils.invokeMethod(lookup, registry, name) != null;
     }
 
     private boolean isDataSource(String name) {
-        return DataSource.class.isAssignableFrom(ClassUtils.resolveClassName(name, resources.getClassLoader()));
+        return DataSource.class.isAssignableFrom(ClassUtils.resolveClassName(name, context.getClassLoader()));
     }
 
     private boolean isDateFormat(String format) {

@@ -197,6 +197,14 @@ final class AgentIT {
                         Map.of("ATTUNE_ENDPOINTS", "127.0.0.1:" + Ports.free(), "ATTUNE_TOKEN", cluster.token()))
                 .runOrFail("agent", "prod/health", "--once", "--dir", other.toString(), "--cache-dir", cache);
         assertThat(other.resolve("a.conf")).hasContent("good");
+
+        assertThat(attune.run("agent", "prod/misspelled", "--once", "--dir", other.toString())
+                        .code())
+                .isEqualTo(3);
+        RunningProcess misspelled = attune.start("agent", "prod/misspelled", "--dir", other.toString());
+        processes.add(misspelled);
+        await().atMost(TIMEOUT).until(() -> misspelled.errors().contains("the application has no files"));
+        assertThat(other.resolve("a.conf")).hasContent("good");
     }
 
     @Test

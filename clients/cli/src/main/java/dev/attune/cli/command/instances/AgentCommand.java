@@ -12,6 +12,7 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -98,6 +99,10 @@ public final class AgentCommand implements Callable<Integer> {
                 log("no node responds; keeping the files in " + directory);
                 return 0;
             }
+            if (config.snapshot().files().isEmpty())
+                throw new AttuneException(
+                        ErrorCode.NOT_FOUND,
+                        "The application has no files. Check its name. " + directory + " is unchanged.");
             logIfOffline(config);
             Optional<String> failure = agent.install(config.snapshot());
             log(failure.orElse("files in " + directory + ": "

@@ -381,6 +381,7 @@ class ServletAdaptersTest {
         "spring.profiles.active=a/b, profile names",
         "spring.datasource.hikari.transaction-isolation=READ_COMMITTED, TRANSACTION_",
         "spring.datasource.type=java.lang.String, DataSource class",
+        "spring.cache.type=redis, class path",
         "server.port=99999, at most 65535",
         "server.servlet.contextPath=shop, starts with /",
         "server.ssl.key-store=classpath:missing.p12, a file that exists",

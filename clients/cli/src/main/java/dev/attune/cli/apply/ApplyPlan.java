@@ -54,6 +54,9 @@ public record ApplyPlan(
                 .limit(PROBLEMS_SHOWN)
                 .forEach(each -> text.append("\n  " + environment + "/" + each.path() + ": " + each.problem()));
         if (problems.size() > PROBLEMS_SHOWN) text.append("\n  … and " + (problems.size() - PROBLEMS_SHOWN) + " more");
+        if (text.indexOf("--format") >= 0)
+            text.append(
+                    "\nIn a folder, declare a format in attune.json instead of --format: {\"files\": [{\"application\": \"APP\", \"file\": \"FILE\", \"format\": \"FORMAT\"}]}");
         return text.toString();
     }
 }

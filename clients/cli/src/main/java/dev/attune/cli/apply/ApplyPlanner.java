@@ -167,6 +167,8 @@ public final class ApplyPlanner {
         else if (drift.kind() == DriftState.RELEASING) releasing++;
         else if (drift.kind() == DriftState.SAME && !drift.settingsChanged()) unchanged++;
         else differing.add(file);
+        if (drift.kind() != DriftState.REFUSED && drift.problem() != null)
+            notes.add("warning: " + file.path() + ": " + drift.problem());
     }
 
     private List<PlannedFile> compare(List<DesiredFile> files) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the source that manages the file; empty for none
  * @param before the current content with masked secrets; null if it is unchanged, binary or too large for the response
  * @param after the desired content, likewise
+ * @param problem why the file is refused, or else a warning for which the contents are withheld
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FileDrift(

@@ -10,12 +10,14 @@ import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -59,8 +61,31 @@ record PreparedFile(
                 : completedFuture(0L);
     }
 
-    /** Returns the diff's two sides with masked secrets, unless they are binary or {@code withContents} is false. */
+    /** Returns a warning if the content may hold a current secret in plaintext; otherwise an empty string. */
+    private String describeLostSecrets() {
+        int count = Secrets.tokens(TextFile.shown(current)).size();
+        if (count == 0) return "";
+        Format format = settings.formatOf(file.file());
+        Map<String, String> before =
+                Documents.findKeys(file.file(), format, current).orElse(Map.of());
+        if (before.isEmpty())
+            return Secrets.tokens(TextFile.shown(content)).size() < count
+                    ? "has fewer secrets than before; check its {secret} marks"
+                    : "";
+        return Documents.findKeys(file.file(), format, content).orElse(Map.of()).entrySet().stream()
+                .filter(each -> Secrets.tokens(each.getValue()).isEmpty()
+                        && !Secrets.tokens(before.getOrDefault(each.getKey(), ""))
+                                .isEmpty())
+                .findFirst()
+                .map(each -> "key " + each.getKey() + " is no longer a secret; check the {secret} marks")
+                .orElse("");
+    }
+
+    /** Returns the diff's two sides with masked secrets, unless they are binary, may expose a secret, or {@code withContents} is false. */
     FileDrift toDrift(boolean withContents) {
+        String warning = state == DriftState.CHANGED ? describeLostSecrets() : "";
+        if (!warning.isEmpty())
+            return new FileDrift(desired.path(), state.name(), base, settingsChanged, source, null, null, warning);
         if (!withContents || !needsRelease() || settings.formatOf(file.file()) == Format.BINARY)
             return new FileDrift(desired.path(), state.name(), base, settingsChanged, source, null, null, null);
         String before = TextFile.shown(current);

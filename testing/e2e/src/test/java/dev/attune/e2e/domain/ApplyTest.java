@@ -79,6 +79,16 @@ final class ApplyTest extends SharedNodeFixture {
     }
 
     @Test
+    void refusals_nameTheWayOut() throws Exception {
+        write("advice/chart.yaml", "a: {{ .Values.a }}\n");
+        assertThat(exits(2, "apply advice/web advice")).contains("declare a format in attune.json");
+
+        put("advice/web/db.yaml", "a: 1\n");
+        put("advice/web/app.yaml", "attune.import: web/db.yaml\n");
+        assertThat(exits(1, "application rename advice/web www")).contains("write FILE instead of web/FILE");
+    }
+
+    @Test
     void prune_deletesOnlyWhatThisSourceAppliedAndRemoved() throws Exception {
         put("prune/a/manual.yaml", "a: 1\n");
         put("prune/a/adopted.yaml", "a: 1\n");
@@ -122,6 +132,12 @@ final class ApplyTest extends SharedNodeFixture {
         ok("set secret/a/db.properties one guessed");
         write("secret/a/default/db.properties", "one={secret}guessed\ntwo={secret}hunter4\n");
         assertThat(ok(pipeline, "apply secret secret --dry-run")).contains("+one");
+
+        write("secret/a/default/db.properties", "one=guessed\ntwo={secret}hunter4\n");
+        write("secret/a/default/db.conf", "password hunter3\n");
+        assertThat(ok("apply secret secret --dry-run"))
+                .contains("key one is no longer a secret", "fewer secrets")
+                .doesNotContain("guessed", "hunter");
     }
 
     @Test

@@ -157,8 +157,16 @@ final class CatalogMover {
                 .plan(ApplyPlanner.PruneRule.NEVER, true);
         if (!plan.problems().isEmpty())
             throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION, "no file was changed:" + plan.listProblems(source.environment()));
+                    ErrorCode.FAILED_PRECONDITION,
+                    "no file was changed:" + plan.listProblems(source.environment()) + adviseOnOwnName(plan));
         return plan;
+    }
+
+    private String adviseOnOwnName(ApplyPlan plan) {
+        String prefix = old.application() + "/";
+        return plan.problems().stream().anyMatch(each -> each.problem().contains(" " + prefix))
+                ? "\nIn the application's own imports and references, write FILE instead of " + prefix + "FILE first."
+                : "";
     }
 
     private boolean execute(SourceClient source, ApplyPlan plan, String message)

@@ -67,6 +67,7 @@ final class PlanText {
     static String diff(PlannedFile file) {
         FileDrift drift = file.drift();
         if (drift.kind() == DriftState.SAME) return "";
+        if (drift.problem() != null) return "(not shown, because it may contain a secret)\n";
         if (drift.before() == null || drift.after() == null) return "(binary, or too large to show)\n";
         String diff = UnifiedDiff.of("", drift.before(), "", drift.after());
         if (!diff.isEmpty()) return diff.split("\n", 3)[2];

@@ -53,6 +53,11 @@ final class DocumentEditor {
                 file.format(), file.text().substring(part.start(), part.end()).replace(lineEnd, "\n"));
     }
 
+    /** Makes a new key consist of these names. */
+    void usePath(List<String> names) {
+        editor.path = names;
+    }
+
     boolean hasTypes() {
         return file.format() != Format.PROPERTIES && file.format() != Format.XML;
     }
@@ -92,6 +97,7 @@ final class DocumentEditor {
         if (requested == null && value.equals(part.keys().get(key))) return file;
         if (!hasTypes()) return write(key, value, LiteralType.STRING);
         if (requested == null) return write(key, value, chooseType(key, value));
+        if (requested == LiteralType.MAP && value.equals("{}")) return write(key, value, requested);
         String literal = requested == LiteralType.NULL && value.isEmpty() ? "null" : value;
         if (requested != LiteralType.STRING && requested != LiteralType.LIST && editor.classify(literal) != requested)
             throw new AttuneException(
@@ -153,6 +159,7 @@ final class DocumentEditor {
         boolean literal =
                 type != LiteralType.STRING && index < result.documents().size();
         wanted.put(key, literal ? result.documents().get(index).keys().getOrDefault(key, value) : value);
+        if (type == LiteralType.MAP) wanted.remove(key);
         return verify(key, result, wanted);
     }
 

@@ -2,6 +2,7 @@ package dev.attune.config.edit;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param type null to keep the type of the old value
  * @param profile the {@link dev.attune.config.format.Part#scope scope} of the document to edit; null for the document that
  *     gives the key to readers without a profile
+ * @param path the names of the key from the root, if one of them may contain a dot; empty to split the key at its dots
  */
-public record KeyEdit(String key, @Nullable String value, @Nullable LiteralType type, @Nullable String profile) {
+public record KeyEdit(
+        String key, @Nullable String value, @Nullable LiteralType type, @Nullable String profile, List<String> path) {
     private static final int LENGTH_MAX = 1024;
 
+    public KeyEdit(String key, @Nullable String value, @Nullable LiteralType type, @Nullable String profile) {
+        this(key, value, type, profile, List.of());
+    }
+
     public KeyEdit {
+        path = List.copyOf(path);
         if (key.length() > LENGTH_MAX || (profile != null && profile.length() > LENGTH_MAX))
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT, "key, profile: too long (expected: <= " + LENGTH_MAX + " characters)");

@@ -23,6 +23,9 @@ abstract class KeyEditor {
     /** All nodes but the root, in the order of the text. */
     final List<SourceNode> nodes = new ArrayList<>();
 
+    /** The names of the key that is added; empty to split that key at its dots. */
+    List<String> path = List.of();
+
     private final Map<String, SourceNode> byKey = new LinkedHashMap<>();
 
     KeyEditor(String text) {
@@ -76,11 +79,29 @@ abstract class KeyEditor {
 
     /** Returns the deepest node above a key. */
     final SourceNode findHolder(String key) {
+        if (isPath(key)) {
+            for (int size = path.size() - 1; size > 0; size--) {
+                SourceNode found = find(KeyPath.join(path.subList(0, size)));
+                if (found != null) return found;
+            }
+            return root;
+        }
         for (int end = key.length() - 1; end > 0; end--) {
             SourceNode found = Splice.isSeparator(key.charAt(end)) ? find(key.substring(0, end)) : null;
             if (found != null && (key.charAt(end) != '@' || hasAttributes())) return found;
         }
         return root;
+    }
+
+    private boolean isPath(String key) {
+        return !path.isEmpty() && KeyPath.join(path).equals(key);
+    }
+
+    /** Returns the application's own tags on a key and on the maps and lists above it. */
+    final String findTags(String key) {
+        StringBuilder tags = new StringBuilder();
+        for (SourceNode node = findOrigin(key); node != null; node = node.parent) tags.append(node.customTag);
+        return tags.toString();
     }
 
     /** Returns whether {@code @} in a key starts the name of an attribute. */
@@ -103,8 +124,10 @@ abstract class KeyEditor {
     }
 
     /** Returns the segments of a new key below its holder. Refuses a key below a value, and a gap in a list. */
-    static List<String> listMissingNames(SourceNode holder, String key) {
+    final List<String> listMissingNames(SourceNode holder, String key) {
         List<String> names = KeyPath.names(Splice.relativize(key, holder.key));
+        for (int size = isPath(key) ? path.size() - 1 : -1; size >= 0; size--)
+            if (KeyPath.join(path.subList(0, size)).equals(holder.key)) names = path.subList(size, path.size());
         String name = holder.key.isEmpty() ? "the root" : holder.key;
         if (holder.kind == SourceNode.Kind.SCALAR && holder.type != LiteralType.NULL)
             throw new NotEditableException(

@@ -64,6 +64,7 @@ public final class KeyEdits {
         int index = selectDocument(file, edit.key(), edit.profile());
         if (index < 0) return addDocument(file, edit);
         DocumentEditor editor = new DocumentEditor(file, index, mayFollow);
+        editor.usePath(edit.path());
         String key = findName(file, index, edit.key());
         for (int at = key.indexOf("[+]");
                 at >= 0 && !file.documents().get(index).keys().containsKey(key);
@@ -166,7 +167,7 @@ public final class KeyEdits {
         Document added = file.withContent(Bytes.EMPTY);
         for (Map.Entry<String, String> each : Part.createCondition(scope).entrySet())
             added = apply(added, KeyEdit.set(each.getKey(), each.getValue()));
-        added = apply(added, new KeyEdit(edit.key(), edit.value(), edit.type(), null));
+        added = apply(added, new KeyEdit(edit.key(), edit.value(), edit.type(), null, edit.path()));
         TextFile decoded = Documents.read(file.bytes());
         String text = file.text();
         Part first = file.documents().get(0);

@@ -11,7 +11,9 @@ public enum LiteralType {
     NULL,
     DATE,
     /** A whole list, given as a JSON array of scalars. Among the keys of a file, only an empty list has this type. */
-    LIST;
+    LIST,
+    /** An empty map, which has no key. */
+    MAP;
 
     private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?");
 

@@ -86,7 +86,8 @@ public final class SecretMarks {
     private static InvalidDocumentException suggestFormat(
             InvalidDocumentException failure, String file, Format format) {
         return format.isAllowedFor(file)
-                ? failure.and("to store the file as it is, without keys, set its format: --format " + format.word())
+                ? failure.and("to store the file as it is, without keys, set its format: --format " + format.word()
+                        + ", or in a folder's attune.json")
                 : failure;
     }
 

@@ -34,6 +34,8 @@ final class SourceNode {
     boolean inline;
 
     boolean alias;
+    /** A YAML tag that names no {@link LiteralType}; empty for none. */
+    String customTag = "";
     /** Whether it has no text apart from its children, like TOML's array of tables. */
     boolean implicit;
 

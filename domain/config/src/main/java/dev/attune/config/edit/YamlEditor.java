@@ -80,6 +80,8 @@ final class YamlEditor extends KeyEditor {
             return;
         }
         if (event.getAnchor() != null) anchors.put(event.getAnchor(), node);
+        String tag = event instanceof ScalarEvent value ? value.getTag() : ((CollectionStartEvent) event).getTag();
+        if (tag != null && !TYPES.containsKey(new Tag(tag))) node.customTag = tag;
         if (event instanceof ScalarEvent scalar) scanScalar(node, scalar, head);
         else scanCollection(node, (CollectionStartEvent) event);
     }
@@ -221,7 +223,7 @@ final class YamlEditor extends KeyEditor {
 
     private String spellName(String name) {
         if (Splice.isIndex(name)) return name.substring(1, name.length() - 1);
-        return name.matches("[A-Za-z_][A-Za-z0-9_-]*") && classify(name) == LiteralType.STRING
+        return name.matches("[A-Za-z_][A-Za-z0-9_./-]*") && classify(name) == LiteralType.STRING
                 ? name
                 : Splice.quoted(name);
     }

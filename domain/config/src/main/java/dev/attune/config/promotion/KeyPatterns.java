@@ -1,6 +1,7 @@
 package dev.attune.config.promotion;
 
 import java.util.List;
+import java.util.Locale;
 
 /** Selects keys. A pattern matches a key and all keys below it, and {@code *} stands for any characters. */
 public record KeyPatterns(List<String> patterns) {
@@ -10,6 +11,16 @@ public record KeyPatterns(List<String> patterns) {
 
     public boolean matches(String key) {
         return patterns.stream().anyMatch(pattern -> matches(pattern, key));
+    }
+
+    /** Returns whether a key matches in any of Spring's spellings, which ignore case, dashes and underscores. */
+    public boolean matchesAnySpelling(String key) {
+        String relaxed = relax(key);
+        return patterns.stream().anyMatch(pattern -> matches(relax(pattern), relaxed));
+    }
+
+    private static String relax(String key) {
+        return key.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
 
     /** Returns whether one pattern matches a key. */

@@ -1,5 +1,6 @@
 package dev.attune.config.promotion;
 
+import dev.attune.config.edit.DocumentStructure;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
@@ -33,6 +34,8 @@ public final class KeyPromotion {
     private final @Nullable Document target;
     private final Map<String, KeyOutline.Entry> sourceKeys;
     private final Map<String, KeyOutline.Entry> targetKeys;
+    private final DocumentStructure sourceStructure;
+    private final DocumentStructure targetStructure;
     private final NavigableSet<String> sourceIds;
     private final NavigableSet<String> targetIds;
 
@@ -40,14 +43,16 @@ public final class KeyPromotion {
     public KeyPromotion(Document source, @Nullable Document target) {
         this.source = source;
         this.target = target;
-        sourceKeys = index(source);
-        targetKeys = target == null ? Map.of() : index(target);
+        sourceStructure = new DocumentStructure(source);
+        targetStructure = target == null ? sourceStructure : new DocumentStructure(target);
+        sourceKeys = index(source, sourceStructure);
+        targetKeys = target == null ? Map.of() : index(target, targetStructure);
         sourceIds = new TreeSet<>(sourceKeys.keySet());
         targetIds = new TreeSet<>(targetKeys.keySet());
     }
 
     /** Returns the keys by {@link #identify id}. Of the documents of one profile, later ones override earlier ones. */
-    private Map<String, KeyOutline.Entry> index(Document file) {
+    private Map<String, KeyOutline.Entry> index(Document file, DocumentStructure structure) {
         Map<String, MergedKeys> merged = new LinkedHashMap<>();
         for (int i = file.documents().size() - 1; i >= 0; i--) {
             Part part = file.documents().get(i);
@@ -58,6 +63,8 @@ public final class KeyPromotion {
             if (!Part.isCondition(each.key())
                     && Objects.requireNonNull(merged.get(each.profile())).keys().containsKey(each.key()))
                 keys.put(identify(each.profile(), each.key()), each);
+        for (KeyOutline.Entry each : structure.emptyMaps())
+            keys.putIfAbsent(identify(each.profile(), each.key()), each);
         return keys;
     }
 
@@ -71,10 +78,11 @@ public final class KeyPromotion {
         List<KeyDifference> differences = new ArrayList<>();
         sourceKeys.forEach((id, from) -> {
             KeyOutline.Entry to = targetKeys.get(id);
+            if (to == null && from.type() == LiteralType.MAP && hasWithin(targetIds, id)) return;
             DifferenceKind kind = to == null ? DifferenceKind.SOURCE_ONLY : compare.apply(from.value(), to.value());
             if (to != null
                     && kind == DifferenceKind.EQUAL
-                    && from.type() != to.type()
+                    && !hasSameType(from, to, targetStructure)
                     && !SecretMarks.isSecret(to.value())) kind = DifferenceKind.DIFFERENT;
             if (kind != DifferenceKind.EQUAL) differences.add(new KeyDifference(kind, from, to));
         });
@@ -85,17 +93,26 @@ public final class KeyPromotion {
         return differences;
     }
 
-    /** Returns whether a key belongs to a list that both files have. Such a list is promoted whole. */
-    public boolean isInSharedList(KeyDifference difference) {
+    private boolean hasSameType(KeyOutline.Entry from, KeyOutline.Entry other, DocumentStructure structure) {
+        return from.type() == other.type()
+                && sourceStructure
+                        .findShape(from)
+                        .tags()
+                        .equals(structure.findShape(other).tags());
+    }
+
+    /** Returns whether a key is in a surplus element of a list that both files have. */
+    public boolean isInSurplusElement(KeyDifference difference) {
         if (source.format() == Format.XML) return false;
         String id = identify(difference.profile(), difference.key());
         for (int at = id.indexOf('['); at >= 0; at = id.indexOf('[', at + 1))
-            if (hasWithin(targetIds, id.substring(0, at) + "[0]") && hasWithin(sourceIds, id.substring(0, at)))
-                return true;
+            if (hasWithin(targetIds, id.substring(0, at) + "[0]")
+                    && hasWithin(sourceIds, id.substring(0, at))
+                    && !hasWithin(sourceIds, id.substring(0, id.indexOf(']', at) + 1))) return true;
         return false;
     }
 
-    private static boolean hasWithin(NavigableSet<String> ids, String id) {
+    static boolean hasWithin(NavigableSet<String> ids, String id) {
         return ids.contains(id)
                 || Stream.of(".", "[", "@")
                         .anyMatch(separator -> Objects.requireNonNullElse(ids.ceiling(id + separator), "")
@@ -109,6 +126,9 @@ public final class KeyPromotion {
      * @throws AttuneException {@code FAILED_PRECONDITION} with a key that cannot be promoted alone
      */
     public Document apply(List<KeyDifference> selected) {
+        NavigableSet<String> changed = new TreeSet<>();
+        for (KeyDifference each : selected) changed.add(identify(each.profile(), each.key()));
+        new ElementMatcher(sourceKeys, targetKeys, changed, source.format() == Format.XML).requireSameElements();
         Map<String, String> wanted = new LinkedHashMap<>();
         targetKeys.forEach((id, entry) -> wanted.put(id, entry.value()));
         List<KeyEdit> edits = new ArrayList<>();
@@ -129,7 +149,8 @@ public final class KeyPromotion {
                             each.key(),
                             mark ? value : from.literal(),
                             mark ? LiteralType.STRING : from.type(),
-                            each.profile()));
+                            each.profile(),
+                            sourceStructure.findShape(from).path()));
         }
         edits.addAll(listRemovals(target == null ? sourceKeys : targetKeys, new TreeSet<>(wanted.keySet())));
         if (target != null) edits.addAll(additions);
@@ -138,16 +159,40 @@ public final class KeyPromotion {
             KeyEdits.requireAffordable(
                     edits.size(), Math.max(start.bytes().size(), source.bytes().size()));
             Document result = applyEdits(start, edits, wanted);
-            verify(index(result), wanted);
+            DocumentStructure structure = new DocumentStructure(result);
+            Map<String, KeyOutline.Entry> actual = index(result, structure);
+            verify(actual, wanted);
+            for (String id : changed) verifyShape(id, actual.get(id), structure);
             return result;
         } catch (AttuneException e) {
             // If no value of the target has to stay, the source itself is a correct result.
-            boolean sameAsSource = wanted.size() == sourceKeys.size()
-                    && sourceKeys.entrySet().stream()
-                            .allMatch(each -> each.getValue().value().equals(wanted.get(each.getKey())));
-            if (sameAsSource) return source;
+            if (equalsSource(wanted, changed)) return source;
             throw e;
         }
+    }
+
+    private boolean equalsSource(Map<String, String> wanted, Set<String> changed) {
+        return wanted.size() == sourceKeys.size()
+                && sourceKeys.entrySet().stream()
+                        .allMatch(each -> each.getValue().value().equals(wanted.get(each.getKey()))
+                                && (changed.contains(each.getKey())
+                                        || hasSameType(
+                                                each.getValue(),
+                                                Objects.requireNonNull(targetKeys.get(each.getKey())),
+                                                targetStructure)));
+    }
+
+    /** A promoted key has the tags of the source, and a new key also its nesting. */
+    private void verifyShape(String id, KeyOutline.@Nullable Entry actual, DocumentStructure structure) {
+        KeyOutline.Entry from = sourceKeys.get(id);
+        if (from == null || actual == null) return;
+        DocumentStructure.Shape wanted = sourceStructure.findShape(from);
+        DocumentStructure.Shape found = structure.findShape(actual);
+        if (targetKeys.containsKey(id) ? wanted.tags().equals(found.tags()) : wanted.equals(found)) return;
+        throw new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "key: " + from.key()
+                        + " would not have the tag or the nesting of the source (expected: edit the file)");
     }
 
     /** Removes from the end, so that indexes stay valid. An element without wanted keys is removed whole. */

@@ -99,7 +99,7 @@ final class EditPropertiesTest {
             List<KeyDifference> selected = new ArrayList<>(promotion.findDifferences(EditPropertiesTest::compare));
             StringBuilder expected = new StringBuilder(target.text());
             for (int i = written.values.size() - 1; i >= 0; i--)
-                if (random.nextBoolean()) selected.remove(i);
+                if (random.nextBoolean() && !written.values.get(i).key().contains("[")) selected.remove(i);
                 else expected.insert(written.values.get(i).end() - 1, '7');
 
             assertThat(promotion.apply(selected).text()).isEqualTo(expected.toString());

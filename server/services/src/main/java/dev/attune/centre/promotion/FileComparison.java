@@ -153,12 +153,12 @@ final class FileComparison {
                         mask(each.source()),
                         mask(each.target()),
                         isSecret(each.source()) || isSecret(each.target()),
-                        environmentKeys.matches(each.key())))
+                        environmentKeys.matchesAnySpelling(each.key())))
                 .toList();
     }
 
     private static @Nullable String mask(KeyOutline.@Nullable Entry entry) {
-        return entry == null ? null : Secrets.mask(entry.value());
+        return entry == null ? null : Secrets.mask(entry.value().isEmpty() ? entry.literal() : entry.value());
     }
 
     private static boolean isSecret(KeyOutline.@Nullable Entry entry) {
@@ -199,9 +199,9 @@ final class FileComparison {
         for (KeyDifference each : differences) {
             if (!all && !keys.matches(each.key())) continue;
             boolean byDefault = each.kind() == DifferenceKind.TARGET_ONLY
-                    ? prune || promotion.isInSharedList(each)
+                    ? prune || promotion.isInSurplusElement(each)
                     : each.kind() != DifferenceKind.NOT_COMPARED;
-            (!environmentKeys.matches(each.key())
+            (!environmentKeys.matchesAnySpelling(each.key())
                                     && (byDefault || keys.patterns().contains(each.key()))
                             ? copied
                             : skipped)

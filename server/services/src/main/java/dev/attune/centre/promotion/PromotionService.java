@@ -159,7 +159,8 @@ public final class PromotionService {
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
                     "files: " + puts.size() + " with " + bytes + " bytes (expected: <= " + Change.FILES_MAX
-                            + " with <= " + Change.BYTES_MAX + " bytes; promote one application at a time)");
+                            + " with <= " + Change.BYTES_MAX + " bytes; promote one "
+                            + (plan.scope().application().isEmpty() ? "application" : "file") + " at a time)");
         return batch.plan(List.copyOf(puts), CHECK)
                 .thenCompose(valid -> "dry-run".equals(request.mode())
                         ? CompletableFuture.completedFuture(plan.toResponse("planned", null, null))

@@ -1,0 +1,72 @@
+package dev.attune.config.edit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.Part;
+import dev.attune.config.format.TextPosition;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.KeyPath;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The parts of a file's structure that its flattened keys do not show: nesting, YAML tags and empty maps. */
+public final class DocumentStructure {
+    /** The names of a value from the root, and the tags on them. */
+    public record Shape(List<String> path, String tags) {
+        public Shape {
+            path = List.copyOf(path);
+        }
+    }
+
+    private static final Shape NONE = new Shape(List.of(), "");
+    private static final TextPosition NOWHERE = new TextPosition(0, 0);
+
+    private final Map<String, Shape> shapes = new LinkedHashMap<>();
+    private final List<KeyOutline.Entry> emptyMaps = new ArrayList<>();
+
+    public DocumentStructure(Document file) {
+        if (file.format() == Format.PROPERTIES || file.format() == Format.XML) return;
+        for (Part part : file.documents()) {
+            String text = file.text().substring(part.start(), part.end());
+            Document single = file.documents().size() == 1 ? file : file.withContent(Bytes.utf8(text));
+            Map<String, List<String>> paths = new LinkedHashMap<>();
+            String scope = part.scope();
+            collect(single.tree(), new ArrayList<>(), scope, paths);
+            KeyEditor editor = KeyEditor.create(file.format(), text);
+            paths.values().forEach(path -> shapes.put(scope + "\n" + KeyPath.join(path), new Shape(path, "")));
+            for (String key : part.keys().keySet())
+                shapes.put(
+                        scope + "\n" + key,
+                        new Shape(paths.getOrDefault(KeyPath.plain(key), List.of()), editor.findTags(key)));
+        }
+    }
+
+    private void collect(JsonNode node, List<String> path, String scope, Map<String, List<String>> paths) {
+        if (node.isEmpty() && !path.isEmpty()) {
+            String key = KeyPath.join(path);
+            paths.put(KeyPath.plain(key), List.copyOf(path));
+            if (node.isObject())
+                emptyMaps.add(new KeyOutline.Entry(key, "", "{}", LiteralType.MAP, "", scope, NOWHERE, NOWHERE));
+        }
+        Iterator<String> names = node.fieldNames();
+        int index = 0;
+        for (JsonNode child : node) {
+            path.add(node.isArray() ? "[" + index++ + "]" : names.next());
+            collect(child, path, scope, paths);
+            path.remove(path.size() - 1);
+        }
+    }
+
+    public Shape findShape(KeyOutline.Entry entry) {
+        return shapes.getOrDefault(entry.profile() + "\n" + entry.key(), NONE);
+    }
+
+    /** Returns the empty maps as entries with an empty value and no position. */
+    public List<KeyOutline.Entry> emptyMaps() {
+        return List.copyOf(emptyMaps);
+    }
+}

@@ -29,6 +29,7 @@ public final class DocumentStructure {
     private final List<KeyOutline.Entry> emptyMaps = new ArrayList<>();
 
     public DocumentStructure(Document file) {
+        if (file.format() == Format.XML) collectXml(file);
         if (file.format() == Format.PROPERTIES || file.format() == Format.XML) return;
         for (Part part : file.documents()) {
             String text = file.text().substring(part.start(), part.end());
@@ -42,6 +43,16 @@ public final class DocumentStructure {
                 shapes.put(
                         scope + "\n" + key,
                         new Shape(paths.getOrDefault(KeyPath.plain(key), List.of()), editor.findTags(key)));
+        }
+    }
+
+    /** The names have no indexes, because an element gets or loses its index with its siblings. */
+    private void collectXml(Document file) {
+        for (SourceNode node : KeyEditor.create(Format.XML, file.text()).nodes) {
+            List<String> path = new ArrayList<>();
+            for (SourceNode at = node; at.parent != null; at = at.parent)
+                path.add(0, Splice.relativize(at.key, at.parent.key).replaceFirst("\\[[0-9]+]$", ""));
+            shapes.put("\n" + node.key, new Shape(path, ""));
         }
     }
 

@@ -46,7 +46,7 @@ final class ElementMatcher {
     /** Fails with {@code FAILED_PRECONDITION} if a kept value could end up in another element. */
     void requireSameElements() {
         target.forEach((id, value) -> {
-            if (changed.contains(id) || value.equals(source.get(id))) return;
+            if (changed.contains(id) || value.equals(source.get(id)) || (value.isEmpty() && has(source, id))) return;
             for (int end = id.indexOf('\n') + 2; end < id.length(); end++)
                 if (KeyPatterns.endsSegment(id, end)
                         && !(xml && id.charAt(end) == '[')

@@ -24,6 +24,7 @@ final class PromotedStructureTest {
 yaml ¦ l: {a.io/name: x} ¦ l: {own: 1} ¦ l: {own: 1, a.io/name: x}
 json ¦ {"h": {"a.com": 1}} ¦ {"own": 1} ¦ {"own": 1, "h": {"a.com": 1}}
 toml ¦ "a.b" = 1¶[e] ¦ own = 1¶ ¦ own = 1¶"a.b" = 1¶e = {}¶
+yaml ¦ [{l: [a]}, {l: [b]}] ¦ [{l: []}, {l: [b]}] ¦ [{l: [a]}, {l: [b]}]
 yaml ¦ v: {dir: {}} ¦ v: {own: 1} ¦ v: {own: 1, dir: {}}
 yaml ¦ p: !secret x ¦ p: x ¦ p: !secret x
 yaml ¦ p: !secret x ¦ p: !secret y¶own: 1 ¦ p: !secret x¶own: 1
@@ -38,6 +39,7 @@ yaml ¦ [{name: a, n: 1}, {name: b}] ¦ [{name: a, n: 2, own: p}] ¦ [{name: a, 
             delimiterString = " ¦ ",
             textBlock =
                     """
+xml ¦ <c><a.b>1</a.b></c> ¦ <c><own>1</own></c> ¦ the tag or the nesting
 yaml ¦ p: !Ref x ¦ own: 1 ¦ the tag or the nesting
 yaml ¦ p: !Join [a] ¦ own: 1 ¦ the tag or the nesting
 yaml ¦ [{job_name: b}, {job_name: a, own: s}] ¦ [{job_name: a, own: p}] ¦ another element

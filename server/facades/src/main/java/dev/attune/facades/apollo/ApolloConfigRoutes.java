@@ -198,7 +198,8 @@ final class ApolloConfigRoutes implements Routes {
 
     private static ArrayNode told(ApolloCaller asker, Map<String, Long> changed) {
         ArrayNode notifications = Json.object().putArray("notifications");
-        changed.forEach((namespace, revision) -> {
+        changed.forEach((requested, revision) -> {
+            String namespace = Namespaces.stripSuffix(requested);
             String key = asker.instance().application() + "+" + asker.instance().cluster() + "+" + namespace;
             notifications
                     .addObject()

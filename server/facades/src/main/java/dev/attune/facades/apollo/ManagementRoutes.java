@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class ManagementRoutes implements Routes {
     private static final String PRODUCTION = "PRO";
     private static final String APP_IDS = "appIds";
     private static final String CREATE = "createIfNotExists";
+    private static final String WITH_ITEMS = "fillItemDetail";
     private static final int PAGE_SIZE = 50;
     private static final int LIST_CHARACTERS_MAX = 24 << 20;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
@@ -72,8 +74,10 @@ final class ManagementRoutes implements Routes {
         table.add(Route.get(PREFIX + "v1/apps/authorized", Permission.KNOWN, "apolloOwnApps", this::apps)
                 .query(APP_IDS, "only these applications"));
         table.add(Route.get(PREFIX + "v1/apps/{app}/envclusters", Permission.KNOWN, "apolloClusters", this::clusters));
-        table.add(Route.get(NAMESPACES, Permission.KNOWN, "apolloNamespaces", this::namespaces));
-        table.add(Route.get(NAMESPACE, Permission.KNOWN, "apolloNamespace", this::namespace));
+        table.add(Route.get(NAMESPACES, Permission.KNOWN, "apolloNamespaces", this::namespaces)
+                .query(WITH_ITEMS, "false omits the items"));
+        table.add(Route.get(NAMESPACE, Permission.KNOWN, "apolloNamespace", this::namespace)
+                .query(WITH_ITEMS, "false omits the items"));
         table.add(Route.get(NAMESPACE + "/items", Permission.KNOWN, "apolloItems", this::items)
                 .query("page", "from 0")
                 .query("size", "items per page"));
@@ -142,22 +146,27 @@ final class ManagementRoutes implements Routes {
         return files.keys(caller, file, Format.of(file.file()), text).orElse(Map.of());
     }
 
-    private CompletableFuture<Map<String, String>> items(Principal caller, Coordinate file) {
-        return drafts.of(caller, file).thenApply(draft -> items(caller, file, draft.text()));
+    private CompletableFuture<Map<String, ObjectNode>> items(Principal caller, Coordinate file) {
+        return drafts.of(caller, file).thenApply(draft -> {
+            Map<String, ItemNote> notes =
+                    Namespaces.isProperties(file.file()) ? ItemNote.readAll(draft.text()) : Map.of();
+            Map<String, ObjectNode> all = new LinkedHashMap<>();
+            items(caller, file, draft.text())
+                    .forEach((key, value) -> all.put(key, item(key, value, notes.getOrDefault(key, ItemNote.NONE))));
+            return all;
+        });
     }
 
-    private static ArrayNode json(Map<String, String> items) {
-        ArrayNode all = Json.object().putArray("items");
-        items.forEach((key, value) -> all.add(item(key, value)));
-        return all;
+    private static ArrayNode json(Map<String, ObjectNode> items) {
+        return Json.object().putArray("items").addAll(items.values());
     }
 
-    private static ObjectNode item(String key, String value) {
+    private static ObjectNode item(String key, String value, ItemNote note) {
         return Json.object()
                 .put("key", key)
                 .put("value", value)
-                .put("comment", "")
-                .put("type", 0);
+                .put("comment", note.comment())
+                .put("type", note.type());
     }
 
     private CompletableFuture<Reply> apps(Request request) {
@@ -193,7 +202,7 @@ final class ManagementRoutes implements Routes {
                     CompletableFuture<Long> characters = CompletableFuture.completedFuture(0L);
                     for (FileListing.Entry each : found.files())
                         if (each.file().cluster().equals(request.path("cluster")))
-                            characters = characters.thenCompose(before -> describe(request.principal(), each.file())
+                            characters = characters.thenCompose(before -> describe(request, each.file())
                                     .thenApply(namespace -> append(all, before, namespace)));
                     return characters.thenApply(done -> Reply.json(200, all));
                 });
@@ -211,7 +220,9 @@ final class ManagementRoutes implements Routes {
         return characters;
     }
 
-    private CompletableFuture<ObjectNode> describe(Principal caller, Coordinate file) {
+    private CompletableFuture<ObjectNode> describe(Request request, Coordinate file) {
+        Principal caller = request.principal();
+        boolean withItems = !request.query(WITH_ITEMS).orElse("").matches("(?i)false|off|no|0");
         return items(caller, file)
                 .thenCombine(
                         settings.file(caller, file.environment(), file.application(), file.file()),
@@ -222,7 +233,7 @@ final class ManagementRoutes implements Routes {
                                 .put("format", format(file.file()))
                                 .put("isPublic", stored.shared())
                                 .put("comment", "")
-                                .set("items", json(items)));
+                                .set("items", json(withItems ? items : Map.of())));
     }
 
     private static String format(String file) {
@@ -230,7 +241,7 @@ final class ManagementRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> namespace(Request request) {
-        return describe(request.principal(), file(request))
+        return describe(request, file(request))
                 .thenApply(namespace -> Reply.json(200, namespace.put("namespaceName", request.path("namespace"))));
     }
 
@@ -253,19 +264,16 @@ final class ManagementRoutes implements Routes {
             ObjectNode page =
                     Json.object().put("page", number).put("size", limit).put("total", items.size());
             ArrayNode content = page.putArray("content");
-            items.entrySet().stream()
-                    .skip(number * size)
-                    .limit(limit)
-                    .forEach(each -> content.add(item(each.getKey(), each.getValue())));
+            items.values().stream().skip(number * size).limit(limit).forEach(content::add);
             return Reply.json(200, page);
         });
     }
 
     private CompletableFuture<Reply> one(Request request, String key) {
         return items(request.principal(), file(request)).thenApply(items -> {
-            String value = items.get(key);
-            if (value == null) throw new AttuneException(ErrorCode.NOT_FOUND, "There is no item " + key + ".");
-            return Reply.json(200, item(key, value));
+            ObjectNode item = items.get(key);
+            if (item == null) throw new AttuneException(ErrorCode.NOT_FOUND, "There is no item " + key + ".");
+            return Reply.json(200, item);
         });
     }
 
@@ -299,20 +307,22 @@ final class ManagementRoutes implements Routes {
         if (body.hasNonNull("key") && !body.get("key").asText().equals(key))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "key: differs from the key in the path");
         String value = body.get("value").asText();
+        ItemNote note = Namespaces.isProperties(file.file()) ? ItemNote.of(body) : ItemNote.NONE;
         return drafts.edit(request.principal(), file, text -> {
                     require(wanted, file, text, key);
                     return Namespaces.isProperties(file.file())
-                            ? SecretMarks.setKeepingSecret(file.file(), text, key, value)
+                            ? note.writeTo(
+                                    file.file(), SecretMarks.setKeepingSecret(file.file(), text, key, value), key)
                             : Bytes.utf8(value);
                 })
-                .thenApply(done -> Reply.json(200, item(key, value)));
+                .thenApply(done -> Reply.json(200, item(key, value, note)));
     }
 
     private CompletableFuture<Reply> remove(Request request, String key) {
         Coordinate file = file(request);
         return drafts.edit(request.principal(), file, text -> {
                     require(Presence.PRESENT, file, text, key);
-                    return KeyEdits.remove(file.file(), text, key);
+                    return ItemNote.NONE.writeTo(file.file(), KeyEdits.remove(file.file(), text, key), key);
                 })
                 .thenApply(done -> Reply.empty(200));
     }

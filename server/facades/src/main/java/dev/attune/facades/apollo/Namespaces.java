@@ -47,10 +47,13 @@ final class Namespaces {
 
     /** The file that a namespace is called after, in the letters that the client uses. */
     static String fileOf(String namespace) {
-        String name = namespace.toLowerCase(Locale.ROOT).endsWith(PROPERTIES)
-                ? namespace.substring(0, namespace.length() - PROPERTIES.length())
-                : namespace;
+        String name = stripSuffix(namespace);
         return WHOLE_TEXT.matcher(name).matches() ? name : name + PROPERTIES;
+    }
+
+    /** Returns the name without {@code .properties}. */
+    static String stripSuffix(String namespace) {
+        return isProperties(namespace) ? namespace.substring(0, namespace.length() - PROPERTIES.length()) : namespace;
     }
 
     /** Whether the items of such a file are its keys; of any other the text is one item. */

@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
 record ConfigMetadata(Map<String, String> attributes, List<String> tags) {
     static final ConfigMetadata NONE = new ConfigMetadata(Map.of(), List.of());
     static final String TEXT = "text";
+    static final String DESCRIPTION = "desc";
 
     private static final String PREFIX = "nacos.";
     private static final String TYPE = "type";
@@ -94,16 +95,30 @@ record ConfigMetadata(Map<String, String> attributes, List<String> tags) {
         return new ConfigMetadata(remaining, tags);
     }
 
+    /** Adds the description of a publication. An empty one keeps the stored value. */
+    ConfigMetadata withDescription(String description) {
+        if (description.isBlank()) return this;
+        Map<String, String> all = new TreeMap<>(attributes);
+        all.put(DESCRIPTION, description);
+        return new ConfigMetadata(all, tags);
+    }
+
     /** Returns the settings with these attributes. Fails with {@code INVALID_ARGUMENT} if they exceed the limits of tags. */
     FileSettings applyTo(FileSettings settings) {
         ConfigMetadata stored = of(settings);
         Map<String, String> merged = new TreeMap<>(stored.attributes);
         merged.putAll(attributes);
-        List<String> all = new ArrayList<>(tags.isEmpty() ? stored.tags : tags);
-        merged.forEach((name, value) -> all.add(PREFIX + name + "=" + value));
+        return replaceTags(settings, merged, tags.isEmpty() ? stored.tags : tags);
+    }
+
+    private static FileSettings replaceTags(FileSettings settings, Map<String, String> attributes, List<String> tags) {
+        List<String> all = new ArrayList<>(tags);
+        attributes.forEach((name, value) -> all.add(PREFIX + name + "=" + value));
         try {
             return settings.withTags(all);
         } catch (IllegalArgumentException e) {
+            // A description that does not fit into the tags is still the release message.
+            if (attributes.remove(DESCRIPTION) != null) return replaceTags(settings, attributes, tags);
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT, "appName, use, effect, config_tags: " + e.getMessage(), e);
         }

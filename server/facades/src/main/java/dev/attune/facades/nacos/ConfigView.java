@@ -3,8 +3,12 @@ package dev.attune.facades.nacos;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.http.Json;
 
-/** A configuration with everything that responses report about it. */
-record ConfigView(NacosConfig config, ReleaseDetails release, ConfigMetadata metadata) {
+/**
+ * A configuration with everything that responses report about it.
+ *
+ * @param first the first release, or the current one if the first was not read or is not retained
+ */
+record ConfigView(NacosConfig config, ReleaseDetails release, ReleaseDetails first, ConfigMetadata metadata) {
     String type() {
         return metadata.type(config.file().file());
     }
@@ -21,18 +25,20 @@ record ConfigView(NacosConfig config, ReleaseDetails release, ConfigMetadata met
 
     /** Returns the fields of the administrative routes. */
     ObjectNode toJson(NacosApi api, ConfigKey key) {
-        return key.putNames(api, Json.object().put("id", Long.toString(config.release())))
+        // 52 bits, which a JavaScript number holds exactly.
+        long id = Long.parseLong(NacosConfig.md5(config.file().toString()), 0, 13, 16);
+        return key.putNames(api, Json.object().put("id", Long.toString(id)))
                 .put("content", config.content())
                 .put("md5", config.md5())
                 .put("encryptedDataKey", "")
                 .put("appName", metadata.get("appName"))
                 .put("type", type())
-                .put("desc", release.message())
+                .put("desc", metadata.attributes().getOrDefault(ConfigMetadata.DESCRIPTION, release.message()))
                 .put("use", metadata.get("use"))
                 .put("effect", metadata.get("effect"))
                 .put("configTags", String.join(",", metadata.tags()))
-                .put("createUser", release.author())
-                .put("createTime", release.timeMillis())
+                .put("createUser", first.author())
+                .put("createTime", first.timeMillis())
                 .put("modifyTime", release.timeMillis());
     }
 }

@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
 import dev.attune.http.Problems;
@@ -84,16 +85,22 @@ final class Configs {
             CompletableFuture<ConfigMetadata> stored = typed && !allMetadata
                     ? CompletableFuture.completedFuture(ConfigMetadata.NONE)
                     : metadata.read(caller, config.file(), ReadLevel.STALE);
-            return readDetails(caller, config)
-                    .thenCombine(stored, (release, more) -> Optional.of(new ConfigView(config, release, more)));
+            CompletableFuture<Optional<ReleaseDetails>> first = allMetadata
+                    ? found(() -> readDetails(caller, config, 1))
+                    : CompletableFuture.completedFuture(Optional.empty());
+            return readDetails(caller, config, config.release())
+                    .thenCompose(release -> first.thenCombine(
+                            stored,
+                            (created, more) ->
+                                    Optional.of(new ConfigView(config, release, created.orElse(release), more))));
         });
     }
 
-    private CompletableFuture<ReleaseDetails> readDetails(Principal caller, NacosConfig config) {
-        ReleaseId id = new ReleaseId(config.file(), config.release(), config.revision());
+    private CompletableFuture<ReleaseDetails> readDetails(Principal caller, NacosConfig config, long number) {
+        ReleaseId id = new ReleaseId(config.file(), number, config.revision());
         CompletableFuture<ReleaseDetails> known = details.get(id);
         if (known != null && !known.isCompletedExceptionally()) return known;
-        known = files.read(caller, config.file(), config.release(), ReadLevel.atLeast(config.revision()))
+        known = files.read(caller, config.file(), number, ReadLevel.atLeast(config.revision()))
                 .thenApply(ReleaseDetails::of);
         if (details.size() >= DETAILS_MAX) details.clear();
         details.put(id, known);
@@ -113,14 +120,28 @@ final class Configs {
     /** Releases a content. Fails with {@code CONFLICT} if {@code casMd5} does not match, and otherwise as {@link FileService#publish}. */
     CompletableFuture<?> publish(Principal caller, ConfigKey key, Publication wanted) {
         Bytes text = Bytes.utf8(wanted.content());
+        ConfigMetadata described =
+                wanted.metadata().withDescription(wanted.betaAddresses().isEmpty() ? wanted.message() : "");
         // If this node has not seen an import yet, the file under the dataId itself is created. That file takes
         // precedence.
         return locate(caller, key, ReadLevel.STALE)
-                .thenCompose(file -> metadata.storeAfter(
-                        caller, file, wanted.metadata().forFile(file.file()), () -> createEdit(caller, file, wanted)
-                                .thenCompose(edit -> wanted.betaAddresses().isEmpty()
-                                        ? files.publish(caller, file, text, edit)
-                                        : files.gray(caller, file, beta(wanted.betaAddresses()), text, edit))));
+                .thenCompose(file -> metadata.storeAfter(caller, file, described.forFile(file.file()), () -> createEdit(
+                                caller, file, wanted)
+                        .thenCompose(edit -> wanted.betaAddresses().isEmpty()
+                                ? files.publish(caller, file, text, edit)
+                                : files.gray(caller, file, beta(wanted.betaAddresses()), text, edit))
+                        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(addCommand(file, failure)))));
+    }
+
+    /** Nacos has no parameter for the format, so advice to set it must name the command. */
+    private static Throwable addCommand(Coordinate file, Throwable failure) {
+        if (!(Problems.unwrap(failure) instanceof InvalidDocumentException invalid)) return failure;
+        String command =
+                "attune settings file " + String.join("/", file.environment(), file.application(), file.file());
+        return new AttuneException(
+                invalid.code(),
+                String.valueOf(invalid.getMessage()).replace(": --format ", ": " + command + " --format "),
+                invalid);
     }
 
     private CompletableFuture<Edit> createEdit(Principal caller, Coordinate file, Publication wanted) {

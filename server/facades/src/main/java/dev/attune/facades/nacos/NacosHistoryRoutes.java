@@ -2,6 +2,7 @@ package dev.attune.facades.nacos;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.centre.files.FileService;
+import dev.attune.centre.files.ReleasePage;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.facades.nacos.NacosRouter.HttpCall;
 import dev.attune.http.Json;
@@ -38,10 +39,19 @@ final class NacosHistoryRoutes {
         call.parameters().require("nid");
         int number = call.parameters().number("nid", 1);
         return configs.locate(call.caller(), call.parameters().key(), ReadLevel.LINEARIZABLE)
-                .thenCompose(file -> files.read(call.caller(), file, number, ReadLevel.LINEARIZABLE))
-                .thenApply(view -> call.api()
-                        .respond(toJson(call, view.release())
-                                .put("content", TextFile.shown(view.release().text()))));
+                .thenCompose(file -> files.read(call.caller(), file, number, ReadLevel.LINEARIZABLE)
+                        .thenCompose(view -> files.history(
+                                        call.caller(),
+                                        file,
+                                        number + 1L,
+                                        1,
+                                        ReadLevel.atLeast(view.revision()),
+                                        Release::number)
+                                .thenApply(page -> putPublishType(toJson(call, view.release()), page)
+                                        .put(
+                                                "content",
+                                                TextFile.shown(view.release().text())))))
+                .thenApply(call.api()::respond);
     }
 
     private CompletableFuture<Reply> list(HttpCall call) {
@@ -68,8 +78,18 @@ final class NacosHistoryRoutes {
                                     size,
                                     ReadLevel.LINEARIZABLE,
                                     each -> toJson(call, each))
-                            .thenApply(found -> NacosPage.of(count, number, size, found.releases()));
+                            .thenApply(found -> NacosPage.of(
+                                    count,
+                                    number,
+                                    size,
+                                    found.releases().stream()
+                                            .map(each -> putPublishType(each, found))
+                                            .toList()));
                 });
+    }
+
+    private static ObjectNode putPublishType(ObjectNode entry, ReleasePage<?> page) {
+        return entry.put("publishType", page.gray().contains(entry.path("id").asLong()) ? "gray" : "formal");
     }
 
     private static ObjectNode toJson(HttpCall call, Release release) {

@@ -12,13 +12,18 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Seals values that people then write into files behind {@code {cipher}}, and opens them. */
 final class EncryptionRoutes implements Routes {
     private static final String CIPHER = "{cipher}";
     private static final String FILE = "application.yml";
+    private static final Pattern URL_ENCODED = Pattern.compile("(?:[\\w.~*+-]|%\\p{XDigit}{2})++");
 
     private final String environment;
     private final FileService files;
@@ -89,8 +94,20 @@ final class EncryptionRoutes implements Routes {
         }
     }
 
+    /** Decodes what {@code curl --data-urlencode} sends. With {@code -d}, curl sends plain text under the same content type. */
+    private static String readValue(Request request) {
+        String body = request.body().toUtf8();
+        boolean form = request.header("Content-Type")
+                .orElse("")
+                .toLowerCase(Locale.ROOT)
+                .startsWith("application/x-www-form-urlencoded");
+        if (!form || !body.contains("%") || !URL_ENCODED.matcher(body).matches()) return body;
+        String decoded = URLDecoder.decode(body, StandardCharsets.UTF_8);
+        return decoded.contains("\uFFFD") ? body : decoded; // replacement character: not UTF-8
+    }
+
     private static CompletableFuture<Reply> changed(Request request, Function<String, String> change) {
-        String text = request.body().toUtf8();
+        String text = readValue(request);
         if (text.isEmpty()) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "body: empty (expected: a value)");
         return Reply.bytes(200, "text/plain;charset=UTF-8", Bytes.utf8(change.apply(text)))
                 .now();

@@ -3,6 +3,8 @@ package dev.attune.facades.apollo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.centre.files.Edit;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.format.Document;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
 import dev.attune.http.Json;
@@ -10,9 +12,12 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -152,5 +157,52 @@ final class ApolloHttpTest {
                 assertThat(server.call("GET", "/configfiles/zoned/" + place, ""))
                         .contains(content);
         }
+    }
+
+    @Test
+    void commentAndType_areReleasedAndRemovedWithTheItem() throws Exception {
+        server.release("tools", "notes.properties", "# by hand\r\nx=1\r\ny=2");
+        String item = "{\"key\":\"x\",\"value\":\"1\",\"comment\":\"上限 {secret} $1\\nz=3\\\\\",\"type\":1}";
+
+        assertThat(manage("PUT", "/notes/items/x", item)).isEqualTo("200 " + item);
+        assertThat(manage("POST", "/notes/releases", "{}")).contains("release 2", "{\"x\":\"1\",\"y\":\"2\"}");
+        assertThat(manage("GET", "/notes", "")).contains(item);
+        assertThat(manage("GET", "/notes?fillItemDetail=false", "")).contains("\"items\":[]");
+
+        manage("DELETE", "/notes/items/x", "");
+        manage("POST", "/notes/releases", "{}");
+        Coordinate file = new Coordinate("prod", "tools", "default", "notes.properties");
+        assertThat(server.files
+                        .read(RunningFacade.ADMIN, file, ReadLevel.LINEARIZABLE)
+                        .join()
+                        .release()
+                        .text()
+                        .toUtf8())
+                .isEqualTo("# by hand\r\ny=2\r\n");
+    }
+
+    @Test
+    void itemNote_keepsAnyCommentAndEveryValue() {
+        Random random = new Random(1);
+        for (String text : List.of("a=1", "a=1\\", "a=1\n#---\n", "# apollo-item {\na=1\r"))
+            for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16))
+                for (int limit : List.of(0x80, 0x100, 0xd000)) {
+                    ItemNote note =
+                            new ItemNote(new String(random.ints(200, 0, limit).toArray(), 0, 200), 3);
+
+                    Bytes written = note.writeTo("a.properties", Bytes.wrap(text.getBytes(charset)), "a");
+
+                    assertThat(ItemNote.readAll(written)).containsEntry("a", note);
+                    assertThat(Document.stored("a.properties", written).keys()).isEqualTo(Map.of("a", "1"));
+                }
+    }
+
+    @Test
+    void notification_omitsThePropertiesSuffix() {
+        server.release("orders", "cache.properties", "a=1");
+
+        assertThat(poll("Cache.properties", -1).join().body())
+                .contains("\"namespaceName\":\"Cache\"")
+                .doesNotContain(".properties");
     }
 }

@@ -2,9 +2,11 @@ package dev.attune.facades.nacos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
+import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -170,7 +172,9 @@ final class NacosHttpTest {
                 .contains("file: character 2 is not allowed");
         assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=a", ""))
                 .contains("'group' is not present");
-        assertThat(publish("a.json", "{")).startsWith("400 line 1");
+        assertThat(publish("a.json", "{"))
+                .startsWith("400 line 1")
+                .contains("attune settings file prod/orders/a.json --format text");
         assertThat(nacos.call("POST", LISTENER, "accessToken=admin&Listening-Configs=a%02b", FORM))
                 .startsWith("400");
         assertThat(nacos.call("POST", LISTENER, "Listening-Configs=%zz", FORM)).startsWith("400");
@@ -313,5 +317,42 @@ final class NacosHttpTest {
 
         assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=logo.png&group=site", ""))
                 .startsWith("404");
+    }
+
+    private JsonNode publishAndInspect(String form) throws Exception {
+        assertThat(nacos.call("POST", CONFIGS + ONE, form, FORM)).isEqualTo("200 true");
+        return Json.tree(Bytes.utf8(
+                nacos.send("GET", CONFIGS + ONE + "&show=all", "").join().body()));
+    }
+
+    @Test
+    void description_changesWithoutTheContent() throws Exception {
+        String tooLongForATag = "x".repeat(300);
+        publishAndInspect("content=a&desc=old");
+
+        assertThat(publishAndInspect("content=a&desc=new").path("desc").asText())
+                .isEqualTo("new");
+        assertThat(publishAndInspect("content=b&desc=" + tooLongForATag)
+                        .path("desc")
+                        .asText())
+                .isEqualTo(tooLongForATag);
+    }
+
+    @Test
+    void laterReleases_keepTheIdentityAndMarkABeta() throws Exception {
+        JsonNode created = publishAndInspect("content=a&desc=limits");
+        publishAndInspect("content=b");
+
+        JsonNode changed = publishAndInspect("content=c&desc=trial&betaIps=10.0.0.9");
+
+        for (String field : List.of("id", "createTime", "desc"))
+            assertThat(changed.path(field).asText())
+                    .isNotEmpty()
+                    .isEqualTo(created.path(field).asText());
+        assertThat(nacos.call("GET", "/nacos/v1/cs/history" + ONE, ""))
+                .containsSubsequence("\"publishType\":\"gray\"", "formal", "formal");
+        nacos.call("DELETE", CONFIGS + ONE, "");
+        assertThat(nacos.call("GET", "/nacos/v1/cs/history" + ONE + "&nid=3", ""))
+                .contains("\"publishType\":\"gray\"");
     }
 }

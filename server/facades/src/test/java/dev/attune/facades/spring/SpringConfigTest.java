@@ -121,4 +121,21 @@ final class SpringConfigTest {
                         .body())
                 .isEqualTo(logo.unsafeArray());
     }
+
+    private String post(String path, String body, String type) {
+        return server.send("POST", path, body, "X-Config-Token", "admin", "Content-Type", type)
+                .join()
+                .body();
+    }
+
+    @Test
+    void encryption_decodesOnlyAUrlEncodedForm() {
+        String form = "application/x-www-form-urlencoded";
+
+        Map.of("p%40ss+1", "p@ss 1", "a+b", "a+b", "100%", "100%", "a%ff", "a%ff")
+                .forEach((sent, value) -> assertThat(post("/decrypt", post("/encrypt", sent, form), form))
+                        .isEqualTo(value));
+        assertThat(post("/decrypt", post("/encrypt", "p%40ss", "text/plain"), form))
+                .isEqualTo("p%40ss");
+    }
 }

@@ -1,0 +1,90 @@
+package dev.attune.facades.apollo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Part;
+import dev.attune.http.Json;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.text.TextFile;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The comment and type of an item. They are a comment line of the properties file, so drafts and releases include them. */
+record ItemNote(String comment, int type) {
+    static final ItemNote NONE = new ItemNote("", 0);
+
+    private static final String PREFIX = "# apollo-item ";
+    private static final Pattern LINE = Pattern.compile("(?<![^\r\n])" + PREFIX + "(\\{[^\r\n]*+)(\r\n|\n|\r)?");
+
+    static ItemNote of(JsonNode item) {
+        return new ItemNote(item.path("comment").asText(""), item.path("type").asInt());
+    }
+
+    /** Returns the notes of a properties file by key. */
+    static Map<String, ItemNote> readAll(Bytes content) {
+        Map<String, ItemNote> notes = new HashMap<>();
+        LINE.matcher(TextFile.shown(content))
+                .results()
+                .map(ItemNote::parse)
+                .forEach(each -> notes.put(each.path("key").asText(), of(each)));
+        return notes;
+    }
+
+    private static JsonNode parse(MatchResult line) {
+        try {
+            return Json.tree(Bytes.utf8(line.group(1)));
+        } catch (AttuneException e) {
+            // A line that is not valid JSON is an ordinary comment.
+            return Json.object();
+        }
+    }
+
+    /** Returns the content with this note for the key. Fails with {@code FAILED_PRECONDITION} if that would change a value. */
+    Bytes writeTo(String file, Bytes content, String key) {
+        if (equals(readAll(content).getOrDefault(key, NONE))) return content;
+        TextFile decoded = Documents.read(content);
+        String others = LINE.matcher(decoded.text())
+                .replaceAll(line ->
+                        parse(line).path("key").asText().equals(key) ? "" : Matcher.quoteReplacement(line.group()));
+        String end = decoded.lineEnd();
+        String line = equals(NONE) ? "" : format(key, Bytes.utf8(decoded.text()).equals(content)) + end;
+        // After a trailing backslash or a document separator, the line needs an empty line before it.
+        for (String gap : List.of(others.isEmpty() || others.endsWith(end) ? "" : end, end + end)) {
+            Bytes result = decoded.encoded(others + gap + line);
+            if (readKeys(file, result).equals(readKeys(file, content))) return result;
+        }
+        throw new AttuneException(
+                ErrorCode.FAILED_PRECONDITION, "comment, type: cannot be stored without changing a value of " + file);
+    }
+
+    private String format(String key, boolean utf8) {
+        String json = Json.object()
+                .put("key", key)
+                .put("comment", comment)
+                .put("type", type)
+                .toString();
+        StringBuilder line = new StringBuilder(PREFIX).append('{');
+        for (int i = 1; i < json.length(); i++) {
+            char c = json.charAt(i);
+            // A brace could start a secret mark or a placeholder.
+            boolean plain = c != '{' && (c <= '~' || (utf8 && Character.isLetter(c)));
+            if (plain) line.append(c);
+            else line.append("\\u").append(HexFormat.of().toHexDigits(c));
+        }
+        return line.toString();
+    }
+
+    private static List<Map<String, String>> readKeys(String file, Bytes content) {
+        return Document.stored(file, content).documents().stream()
+                .map(Part::keys)
+                .toList();
+    }
+}

@@ -112,6 +112,23 @@
             <attune.maven.globalSettings>${session.request.globalSettingsFile.path}</attune.maven.globalSettings>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration><excludedGroups>exclusive</excludedGroups></configuration>
+          </execution>
+          <execution>
+            <!-- These tests saturate the machine, and would make the tests in the other JVM time out. -->
+            <id>exclusive</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration>
+              <skip>${attune.quick}</skip>
+              <groups>exclusive</groups>
+              <forkCount>1</forkCount>
+              <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-exclusive.xml</summaryFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -52,11 +52,6 @@ public final class FileAgent implements ConfigParticipant {
     public synchronized Optional<String> prepare(ConfigChange change) {
         Optional<String> refusal = attempt(() -> {
             Map<String, Bytes> files = PlaintextFiles.of(change.after());
-            // At startup, a misspelled or renamed application looks like one whose files were all deleted.
-            if (files.isEmpty()
-                    && change.before().source() != ConfigSource.CENTRE
-                    && !directory.findDifferences(files).isEmpty())
-                return Optional.of("the application has no files; check its name");
             return isCurrent(files) ? Optional.empty() : check(files);
         });
         refusal.ifPresent(reason -> log.accept("rejected " + describe(change) + ": " + reason));
@@ -65,7 +60,7 @@ public final class FileAgent implements ConfigParticipant {
 
     @Override
     public synchronized void apply(ConfigChange change) {
-        Optional<String> failure = install(change.after());
+        Optional<String> failure = attempt(() -> refuseEmptyStart(change)).or(() -> install(change.after()));
         if (failure.isPresent()) {
             log.accept("failed to apply " + describe(change) + ": " + failure.get());
             outcome.failed(change, failure.get());
@@ -78,6 +73,15 @@ public final class FileAgent implements ConfigParticipant {
                 name -> verified
                         ? new KeyStatus(name, KeyStatus.Effect.LIVE)
                         : new KeyStatus(name, KeyStatus.Effect.UNKNOWN, "written; no reload or health command"));
+    }
+
+    /** At startup, a misspelled or renamed application looks like one whose files were all deleted. */
+    private Optional<String> refuseEmptyStart(ConfigChange change) throws IOException {
+        boolean emptyStart = change.before().source() != ConfigSource.CENTRE
+                && change.after().files().isEmpty();
+        return emptyStart && !directory.findDifferences(Map.of()).isEmpty()
+                ? Optional.of("the application has no files; check its name")
+                : Optional.empty();
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Overloads a cluster with the default heap and then with 128 MiB. No node may exit, and no acknowledged write may be lost. It runs
  * a short slice unless the property {@code attune.overload} is {@code full}.
  */
+@Tag("exclusive")
 class OverloadIT {
     private static final boolean FULL = "full".equals(System.getProperty("attune.overload"));
     private static final long SEED = Long.getLong("attune.overload.seed", 1);

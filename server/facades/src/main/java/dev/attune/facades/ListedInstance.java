@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.centre.instances.InstanceRegistry;
 import dev.attune.centre.subscribe.Follower;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
@@ -19,7 +20,7 @@ public final class ListedInstance {
     private final InstanceRegistry instances;
     private final Principal caller;
     private final InstanceSpec spec;
-    // All below: under this object's lock. What it was given of its files.
+    // Guarded by this. The updates have no file contents, which would outlive their place in the memory budget.
     private final Map<String, ConfigUpdate> given = new TreeMap<>();
     private final Set<String> files = new TreeSet<>();
     private Follower entry = Follower.NOBODY;
@@ -47,17 +48,24 @@ public final class ListedInstance {
 
     /** It was given what an update has of this file, and keeps what it has of others. */
     public synchronized void given(String file, ConfigUpdate update) {
-        ConfigUpdate one = only(file, update);
+        ConfigUpdate one = summarize(file, update);
         given.put(file, one);
         if (files.contains(file)) entry.offered(one);
         else asks(Set.of(file));
     }
 
-    private static ConfigUpdate only(String file, ConfigUpdate update) {
+    /** Returns which release of one file an update has, without the content. */
+    public static ConfigUpdate summarize(String file, ConfigUpdate update) {
         for (FileContent each : update.files())
-            if (each.file().equals(file)) return new ConfigUpdate(update.revision(), false, List.of(each), List.of());
+            if (each.file().equals(file))
+                return new ConfigUpdate(update.revision(), false, List.of(dropContent(each)), List.of());
         boolean removed = update.complete() || update.removed().contains(file);
         return new ConfigUpdate(update.revision(), false, List.of(), removed ? List.of(file) : List.of());
+    }
+
+    private static FileContent dropContent(FileContent file) {
+        return new FileContent(
+                file.file(), file.cluster(), file.release(), file.revision(), file.sha256(), Bytes.EMPTY, null);
     }
 
     public synchronized void left() {

@@ -181,12 +181,12 @@ public final class HttpListener implements AutoCloseable {
                         held,
                         new Request(
                                 principal,
-                                route,
-                                found.parameters(),
+                                found,
                                 query,
                                 name -> header(raw, name),
                                 body,
-                                String.valueOf(raw.remoteAddress().hostAddress()))),
+                                String.valueOf(raw.remoteAddress().hostAddress()),
+                                streams.memory().responses().reservation())),
                 refusal -> refuse(raw, refusal));
     }
 

@@ -2,6 +2,7 @@ package dev.attune.http;
 
 import dev.attune.access.Principal;
 import dev.attune.http.memory.SlicedWriter;
+import dev.attune.http.memory.StalledClientMonitor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -13,6 +14,7 @@ import io.vertx.core.http.HttpVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Puts answers on the wire. Called on the request's loop. */
 final class ReplyWriter {
@@ -87,7 +89,7 @@ final class ReplyWriter {
             response.end().onFailure(gone -> {});
         } else if (download != null) {
             if (raw.version() != HttpVersion.HTTP_2) response.setChunked(true);
-            return ResponseStream.start(response, download, streams, principal);
+            return ResponseStream.start(raw, download, streams, principal);
         } else if (events != null) {
             if (raw.version() != HttpVersion.HTTP_2) response.setChunked(true);
             events.accept(open(raw, principal));
@@ -95,9 +97,19 @@ final class ReplyWriter {
             byte[] body = reply.body().unsafeArray();
             if (body.length <= SlicedWriter.SLICE_BYTES) return response.end(Buffer.buffer(body));
             response.putHeader("Content-Length", Integer.toString(body.length));
-            return SlicedWriter.write(body, (slice, last) -> last ? response.end(slice) : response.write(slice));
+            return writeInSlices(raw, body);
         }
         return Future.succeededFuture();
+    }
+
+    private Future<Void> writeInSlices(HttpServerRequest raw, byte[] body) {
+        HttpServerResponse response = raw.response();
+        AtomicLong queued = new AtomicLong(body.length);
+        StalledClientMonitor stalls =
+                StalledClientMonitor.forResponse(streams.memory().responses(), raw, queued::get);
+        stalls.start();
+        return SlicedWriter.write(body, stalls, (slice, last) -> last ? response.end(slice) : response.write(slice))
+                .onComplete(done -> queued.set(0));
     }
 
     /** Opens a stream that stays open while it is idle. */
@@ -105,7 +117,7 @@ final class ReplyWriter {
         HttpServerResponse response = raw.response();
         // Proxies that buffer would keep events back until their buffer is full.
         response.putHeader("X-Accel-Buffering", "no");
-        SseStream stream = new SseStream(response, streams.memory().responses(), vertx.getOrCreateContext());
+        SseStream stream = new SseStream(raw, streams.memory().responses(), vertx.getOrCreateContext());
         Runnable forget = streams.add(principal, stream::close);
         CompletableFuture<Void> ended = new CompletableFuture<>();
         stream.onEnd(() -> {

@@ -1,14 +1,17 @@
 package dev.attune.http;
 
 import dev.attune.access.Principal;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -26,21 +29,25 @@ public final class Request {
     private final Function<String, Optional<String>> headers;
     private final Bytes body;
     private final String address;
+    private final Reservation responseMemory;
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private final CompletableFuture<Void> parked = new CompletableFuture<>();
     private final CompletableFuture<Void> idleTimeoutSuspended = new CompletableFuture<>();
+    private final long arrivalNanos = System.nanoTime();
+    private volatile boolean readOnly;
 
     Request(
             Principal principal,
-            Route route,
-            Map<String, String> pathParameters,
+            RouteTable.Resolution target,
             Map<String, String> query,
             Function<String, Optional<String>> headers,
             Bytes body,
-            String address) {
+            String address,
+            Reservation responseMemory) {
+        this.responseMemory = responseMemory;
         this.principal = principal;
-        this.route = route;
-        this.pathParameters = Map.copyOf(pathParameters);
+        this.route = Objects.requireNonNull(target.route());
+        this.pathParameters = Map.copyOf(target.parameters());
         this.query = Map.copyOf(query);
         this.headers = headers;
         this.body = body;
@@ -138,6 +145,27 @@ public final class Request {
         parked.complete(null);
         abandoned.thenRun(() -> wait.complete(otherwise));
         return wait;
+    }
+
+    /**
+     * Returns the memory in which a slow handler builds a large response. The handler reserves it before it starts its work. A response that
+     * fits in the reservation is never refused.
+     */
+    public Reservation responseMemory() {
+        return responseMemory;
+    }
+
+    /** Declares that a POST changes nothing, so that its response may be refused like that of a GET. */
+    public void declareReadOnly() {
+        readOnly = true;
+    }
+
+    boolean isReadOnly() {
+        return readOnly || route.method().equals("GET");
+    }
+
+    long ageMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - arrivalNanos);
     }
 
     /** Completes when the handler has parsed the request and begins a long wait. */

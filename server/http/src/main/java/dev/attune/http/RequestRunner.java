@@ -12,7 +12,6 @@ import io.vertx.core.Vertx;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the handlers of routes within the memory budget. A request with a large body waits until there is memory to parse it. A large
@@ -24,6 +23,7 @@ final class RequestRunner {
     private static final long DOWNLOAD_BYTES = 4 << 20;
 
     private static final long BACKLOG_MILLIS = 1_000;
+    private static final long LATE_MILLIS = 250;
     private static final long RETRY_MILLIS = 500;
     private static final int RETRIES_MAX = 40;
 
@@ -47,7 +47,8 @@ final class RequestRunner {
     CompletableFuture<Counted> run(Request request) {
         boolean large = request.body().size() > MemoryShare.SMALL_BYTES;
         return (large ? new Waiting(request).start() : handle(request))
-                .thenApply(reply -> count(request, EntityTags.condition(request, reply)));
+                .thenApply(reply -> count(request, EntityTags.condition(request, reply)))
+                .whenComplete((counted, failure) -> request.responseMemory().close());
     }
 
     private static CompletableFuture<Reply> handle(Request request) {
@@ -64,10 +65,15 @@ final class RequestRunner {
         MemoryShare responses = memory.responses();
         if (reply.download() != null) return new Counted(reply, responses.reserve(DOWNLOAD_BYTES)::close);
         // The response to a write is always sent: a refusal would say that nothing was applied.
-        boolean read = request.route().method().equals("GET");
-        if (read && body.length > MemoryShare.SMALL_BYTES && !responses.holds(body) && !responses.maySend(body.length))
-            throw responses.refusal();
-        return new Counted(reply, responses.hold(body));
+        if (!request.isReadOnly()
+                || body.length
+                        <= Math.max(
+                                MemoryShare.SMALL_BYTES,
+                                request.responseMemory().bytes())
+                || responses.holds(body)
+                || responses.maySend(body.length)) return new Counted(reply, responses.hold(body));
+        if (request.ageMillis() < LATE_MILLIS) throw responses.refusal();
+        return new Counted(reply, responses.holdLateResponse(body));
     }
 
     /**
@@ -79,7 +85,7 @@ final class RequestRunner {
         private final Context loop = vertx.getOrCreateContext();
         private final Reservation held = memory.parsing().reservation();
         private final CompletableFuture<Reply> reply = new CompletableFuture<>();
-        private final long arrivalNanos = System.nanoTime();
+
         private final Runnable wake = this::checkAgain;
         private final long bytes;
 
@@ -91,7 +97,7 @@ final class RequestRunner {
         CompletableFuture<Reply> start() {
             Waiting oldest = waiting.peek();
             if (oldest != null
-                    && oldest.ageMillis() > BACKLOG_MILLIS
+                    && oldest.request.ageMillis() > BACKLOG_MILLIS
                     && request.body().size() > LargeWork.BYTES) refuse();
             else if (held.tryResize(bytes)) run(0);
             else {
@@ -136,14 +142,10 @@ final class RequestRunner {
 
         /** {@code OVERLOADED} means that nothing was applied, so the handler can run again. */
         private boolean isLateRefusal(Throwable failure) {
-            return ageMillis() > RETRY_MILLIS
+            return request.ageMillis() > RETRY_MILLIS
                     && Problems.unwrap(failure) instanceof AttuneException known
                     && known.code() == ErrorCode.OVERLOADED
                     && !CountChecks.isRefusal(known);
-        }
-
-        private long ageMillis() {
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - arrivalNanos);
         }
 
         private void refuse() {

@@ -1,9 +1,12 @@
 package dev.attune.http;
 
 import dev.attune.access.Principal;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.StalledClientMonitor;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,18 +25,22 @@ final class ResponseStream extends OutputStream {
     private final HttpServerResponse response;
     private final Semaphore room = new Semaphore(CHUNKS_MAX);
     private final byte[] chunk = new byte[CHUNK_BYTES];
+    private final StalledClientMonitor stalls;
     private volatile boolean gone;
     private int size;
 
-    private ResponseStream(HttpServerResponse response) {
-        this.response = response;
+    private ResponseStream(HttpServerRequest request, MemoryShare memory) {
+        this.response = request.response();
+        this.stalls = StalledClientMonitor.forResponse(
+                memory, request, () -> (long) (CHUNKS_MAX - room.availablePermits()) * CHUNK_BYTES);
     }
 
     /** Completes when the download has ended, whether or not it succeeded. */
     static Future<Void> start(
-            HttpServerResponse response, Reply.Download download, LiveStreams streams, Principal caller) {
+            HttpServerRequest request, Reply.Download download, LiveStreams streams, Principal caller) {
+        HttpServerResponse response = request.response();
         Promise<Void> ended = Promise.promise();
-        ResponseStream out = new ResponseStream(response);
+        ResponseStream out = new ResponseStream(request, streams.memory().responses());
         Runnable forget = streams.add(caller, out::abandon);
         response.closeHandler(closed -> out.abandon());
         Thread thread = new Thread(
@@ -86,7 +93,11 @@ final class ResponseStream extends OutputStream {
             throw new IOException("interrupted", e);
         }
         if (gone) throw new IOException("the client is gone");
-        response.write(Buffer.buffer().appendBytes(chunk, 0, size)).onComplete(done -> room.release());
+        response.write(Buffer.buffer().appendBytes(chunk, 0, size)).onComplete(done -> {
+            stalls.recordProgress();
+            room.release();
+        });
+        stalls.start();
         size = 0;
     }
 

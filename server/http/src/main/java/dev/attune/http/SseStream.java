@@ -3,11 +3,13 @@ package dev.attune.http;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.http.memory.SlicedWriter;
+import dev.attune.http.memory.StalledClientMonitor;
 import dev.attune.model.Bytes;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.Iterator;
 import java.util.Queue;
@@ -35,14 +37,16 @@ public final class SseStream {
     private final Queue<Supplier<Future<Void>>> writes = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unfinished = new AtomicInteger();
     private final Context loop;
+    private final StalledClientMonitor stalls;
     private volatile Runnable onRoom = () -> {};
     private volatile Runnable onClose = () -> {};
     private Runnable onEnd = () -> {};
 
-    SseStream(HttpServerResponse response, MemoryShare memory, Context loop) {
+    SseStream(HttpServerRequest request, MemoryShare memory, Context loop) {
         this.loop = loop;
         this.memory = memory;
-        this.response = response;
+        this.response = request.response();
+        this.stalls = StalledClientMonitor.forResponse(memory, request, waiting::get);
     }
 
     /**
@@ -146,6 +150,7 @@ public final class SseStream {
     }
 
     private void ended() {
+        memory.cancelWait(wake);
         onEnd.run();
         onClose.run();
     }
@@ -167,13 +172,14 @@ public final class SseStream {
         inTurn(() -> Future.<Void>future(onLoop -> loop.runOnContext(onLoop::complete))
                 .compose(now -> response.write(head + "data: "))
                 .compose(begun -> SlicedWriter.write(
-                        data, (slice, last) -> response.write(last ? slice.appendString("\n\n") : slice)))
+                        data, stalls, (slice, last) -> response.write(last ? slice.appendString("\n\n") : slice)))
                 .onComplete(done -> finishWrite(done, bytes, release)));
     }
 
     /** Runs a write after all earlier ones. Later writes wait for its result. */
     private void inTurn(Supplier<Future<Void>> write) {
         writes.add(write);
+        stalls.start();
         if (unfinished.getAndIncrement() == 0) runWrites();
     }
 
@@ -191,6 +197,7 @@ public final class SseStream {
 
     private void finishWrite(AsyncResult<Void> written, long bytes, Runnable release) {
         release.run();
+        stalls.recordProgress();
         long left = waiting.addAndGet(-bytes);
         if (written.failed()) gone();
         else if (left < BUFFER_BYTES_MAX / 2) resume();

@@ -46,6 +46,14 @@ class RequestMemoryTest {
         running.table.add(Route.get(
                 "/export", Permission.PUBLIC, "export", request -> Reply.download("text/plain", out -> out.write('x'))
                         .now()));
+        running.table.add(Route.get("/reserved", Permission.PUBLIC, "reserved", request -> {
+            request.responseMemory().require(content.size());
+            CompletableFuture<Reply> reply = new CompletableFuture<>();
+            handling.add(reply);
+            return reply;
+        }));
+        running.table.add(Route.get("/slow", Permission.PUBLIC, "slow", request -> new CompletableFuture<Reply>()
+                .completeOnTimeout(Reply.bytes(200, "text/plain", content), 300, TimeUnit.MILLISECONDS)));
         running.listen(HttpOptions.loopback(0));
     }
 
@@ -119,12 +127,41 @@ class RequestMemoryTest {
     @Test
     void largeResponse_isRefusedWhileTheShareIsFullUnlessOthersSendTheSameArray() throws IOException {
         Reservation others = memory.responses().reserve(400_000);
+        // On a slow machine, the request would count as late.
+        Runnable releaseLate = memory.responses().holdLateResponse(new byte[200_000]);
         assertThat(get("/large", "}")).startsWith("HTTP/1.1 429").contains("memory for responses");
 
         Runnable release = memory.responses().hold(content.unsafeArray());
         assertThat(get("/large", "\r\n\r\n")).startsWith("HTTP/1.1 200").containsIgnoringCase("content-length: 300003");
 
         release.run();
+        releaseLate.run();
+        others.close();
+        awaitAllReleased();
+    }
+
+    @Test
+    void reservedResponse_isRefusedBeforeTheWorkOrNotAtAll() throws IOException {
+        try (Wire wire = running.connect();
+                Reservation others = memory.responses().reservation()) {
+            wire.send("GET /reserved HTTP/1.1\nHost: h\n\n");
+            await().until(() -> handling.size() == 1);
+            others.resize(memory.responses().limit());
+
+            assertThat(get("/reserved", "}")).startsWith("HTTP/1.1 429");
+            assertThat(handling).hasSize(1);
+            handling.get(0).complete(Reply.bytes(200, "text/plain", content));
+            assertThat(wire.head()).startsWith("HTTP/1.1 200");
+        }
+        awaitAllReleased();
+    }
+
+    @Test
+    void readThatHasWaited_isSentAlthoughTheShareIsFull() throws IOException {
+        Reservation others = memory.responses().reserve(memory.responses().limit());
+
+        assertThat(get("/slow", "\r\n\r\n")).startsWith("HTTP/1.1 200");
+
         others.close();
         awaitAllReleased();
     }

@@ -30,6 +30,11 @@ public final class KeyDiff {
             this(key, before, after, null);
         }
 
+        /** Returns the total length of the key and its values. */
+        public int countCharacters() {
+            return key.length() + (before == null ? 0 : before.length()) + (after == null ? 0 : after.length());
+        }
+
         /** Returns the entry with {@code change} applied to the values that it has. */
         public Entry mapValues(UnaryOperator<String> change) {
             return new Entry(

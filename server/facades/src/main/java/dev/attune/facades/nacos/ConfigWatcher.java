@@ -8,6 +8,7 @@ import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ServedText;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.SoftCache;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
@@ -29,7 +30,7 @@ final class ConfigWatcher {
     private final MetadataStore metadata;
     private final PushMessages pushMessages = new PushMessages();
     // A fleet gets the same content in succession, so its MD5 is computed once.
-    private volatile @Nullable Converted last;
+    private final SoftCache<Coordinate, Converted> last = new SoftCache<>(1);
 
     private record Converted(FileContent from, NacosConfig config) {}
 
@@ -84,12 +85,12 @@ final class ConfigWatcher {
     private Optional<NacosConfig> convert(Coordinate file, ConfigUpdate update) {
         if (update.files().isEmpty()) return Optional.empty();
         FileContent content = update.files().get(0);
-        Converted known = last;
-        if (known == null || !known.from.equals(content) || !known.config.file().equals(file)) {
+        Converted known = last.get(file);
+        if (known == null || !known.from.equals(content)) {
             // An error would also end the client's poll for its other files.
             if (ServedText.isBinary(content)) return Optional.empty();
             known = new Converted(content, NacosConfig.of(file, content));
-            last = known;
+            last.put(file, known);
         }
         return Optional.of(known.config);
     }

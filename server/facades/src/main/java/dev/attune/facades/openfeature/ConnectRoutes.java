@@ -37,6 +37,7 @@ final class ConnectRoutes implements Routes {
         if (!request.header("Content-Encoding").orElse("identity").equals("identity"))
             return refuse(501, "Content-Encoding: not supported (expected: identity)");
         ConnectCodec codec = found.get();
+        request.declareReadOnly();
         return method.handler()
                 .apply(FlagCaller.of(request), codec.decode(request.body(), method.prototype()))
                 .thenApply(response -> Reply.bytes(200, codec.contentType(ConnectCodec.UNARY), codec.encode(response)))

@@ -5,15 +5,13 @@ import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ListedInstance;
 import dev.attune.facades.PollingInstances;
-import dev.attune.facades.ServedText;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,20 +20,13 @@ import java.util.concurrent.CompletableFuture;
 /** Reads and watches the flags that a caller's selector matches, and lists the caller as an instance. Thread-safe; never blocks. */
 final class FlagFiles {
     private static final String FILE = FlagFileValidator.FILE;
-    private static final int PARSED_MAX = 64;
 
     private final Options options;
     private final FollowedFiles files;
     private final InstanceRegistry registry;
     private final PollingInstances polling;
 
-    /** By content, because most callers get the same file. */
-    private final Map<String, FlagSet> parsed = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, FlagSet> eldest) {
-            return size() > PARSED_MAX;
-        }
-    });
+    private final FlagCache cache;
 
     /** The options of the compatibility API. */
     record Options(String environment, String defaultApplication, Bucketing bucketing) {}
@@ -47,7 +38,13 @@ final class FlagFiles {
         void failed(AttuneException cause);
     }
 
-    FlagFiles(Options options, FollowedFiles files, InstanceRegistry registry, PollingInstances polling) {
+    FlagFiles(
+            Options options,
+            FollowedFiles files,
+            InstanceRegistry registry,
+            PollingInstances polling,
+            MemoryShare memory) {
+        this.cache = new FlagCache(options.bucketing, memory);
         this.options = options;
         this.files = files;
         this.registry = registry;
@@ -75,7 +72,7 @@ final class FlagFiles {
             current = CompletableFuture.completedFuture(FollowedFiles.NO_FILES);
         }
         return current.thenCompose(update -> {
-            FlagSet flags = source.filter(parse(update));
+            FlagSet flags = source.filter(cache.parse(update).flags());
             if (flags.names().isEmpty() && sources.size() > 1) return read(caller, sources.subList(1, sources.size()));
             polling.asks(caller.principal(), instance).given(FILE, update);
             return CompletableFuture.completedFuture(flags);
@@ -84,12 +81,6 @@ final class FlagFiles {
 
     private InstanceSpec instance(FlagCaller caller, FlagSelector.Source source) {
         return caller.identity().toInstance("openfeature", options.environment, source.application());
-    }
-
-    private FlagSet parse(ConfigUpdate update) {
-        if (update.files().isEmpty()) return FlagSet.EMPTY;
-        return parsed.computeIfAbsent(
-                ServedText.of(update.files().get(0)), text -> FlagSet.parse(text, options.bucketing));
     }
 
     /** Starts a watch and returns the action that ends it. */
@@ -123,6 +114,7 @@ final class FlagFiles {
         private final List<FlagSelector.Source> sources;
         // Guarded by this.
         private final Map<FlagSelector.Source, ConfigUpdate> latest = new HashMap<>();
+        private final Map<FlagSelector.Source, FlagCache.Parsed> parsed = new HashMap<>();
         private final Map<InstanceSpec, ListedInstance> listed = new HashMap<>();
         private boolean closed;
 
@@ -151,12 +143,15 @@ final class FlagFiles {
         }
 
         synchronized void update(FlagSelector.Source changed, ConfigUpdate update) {
-            latest.put(changed, update);
-            if (closed || latest.size() < sources.size()) return;
+            if (closed) return;
+            FlagCache.Parsed file = cache.parse(update);
+            cache.retain(file, parsed.get(changed));
+            parsed.put(changed, file);
+            latest.put(changed, ListedInstance.summarize(FILE, update));
+            if (latest.size() < sources.size()) return;
             FlagSet flags = FlagSet.EMPTY;
             for (FlagSelector.Source source : sources) {
-                ConfigUpdate state = latest.getOrDefault(source, update);
-                flags = source.filter(parse(state));
+                flags = source.filter(parsed.getOrDefault(source, file).flags());
                 if (flags.names().isEmpty() && !source.equals(sources.get(sources.size() - 1))) continue;
                 listed.computeIfAbsent(
                         instance(caller, source), spec -> new ListedInstance(registry, caller.principal(), spec));
@@ -171,6 +166,8 @@ final class FlagFiles {
 
         synchronized void close() {
             closed = true;
+            parsed.values().forEach(cache::release);
+            parsed.clear();
             listed.values().forEach(ListedInstance::left);
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.http.Json;
+import dev.attune.http.memory.SoftCache;
 import dev.attune.model.Bytes;
 import java.time.Instant;
 import java.util.Collections;
@@ -24,12 +25,15 @@ final class FlagSet {
     static final FlagSet EMPTY = parse("{\"flags\":{}}", Bucketing.CURRENT);
 
     private static final String EVALUATORS = "$evaluators";
+    private static final int SELECTIONS_MAX = 64;
 
     private final Supplier<String> text;
     private final JsonNode evaluators;
     private final JsonNode metadata;
     private final SortedMap<String, Flag> flags;
     private final Bucketing bucketing;
+    // Watches with the same selector share one selection.
+    private final SoftCache<Set<String>, FlagSet> selections = new SoftCache<>(SELECTIONS_MAX);
 
     /**
      * One flag.
@@ -92,6 +96,15 @@ final class FlagSet {
 
     /** Returns the flags of these flag sets. The empty id selects flags without one. */
     FlagSet select(Set<String> flagSetIds) {
+        FlagSet selection = selections.get(flagSetIds);
+        if (selection == null) {
+            selection = createSelection(flagSetIds);
+            selections.put(flagSetIds, selection);
+        }
+        return selection;
+    }
+
+    private FlagSet createSelection(Set<String> flagSetIds) {
         SortedMap<String, Flag> selected = new TreeMap<>(flags);
         selected.values().removeIf(flag -> !flagSetIds.contains(flag.flagSetId()));
         if (selected.size() == flags.size()) return this;

@@ -73,6 +73,7 @@ final class OfrepRoutes implements Routes {
                             putError(errorBody, FlagEvaluation.Code.INVALID_CONTEXT, String.valueOf(e.getMessage())))
                     .now();
         }
+        request.declareReadOnly();
         return files.read(caller(request)).thenApply(flags -> respond.apply(flags, context));
     }
 

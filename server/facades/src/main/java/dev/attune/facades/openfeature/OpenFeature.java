@@ -55,7 +55,8 @@ public final class OpenFeature implements ForeignProtocol {
                         Bucketing.parse(settings.getOrDefault(Bucketing.SETTING, ""))),
                 new FollowedFiles(services.subscriptions()),
                 services.instances(),
-                new PollingInstances(services.instances(), services.vertx(), SILENT_MAX));
+                new PollingInstances(services.instances(), services.vertx(), SILENT_MAX),
+                services.streams().memory().files());
         CorsPolicy cors = CorsPolicy.parse(ORIGINS, settings.getOrDefault(ORIGINS, ""));
 
         RouteTable ofrep = createTable(OfrepRoutes::rewriteError).cors(cors);

@@ -7,6 +7,7 @@ import dev.attune.http.Origins;
 import dev.attune.http.Problems;
 import dev.attune.http.RequestIdHeader;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.StalledClientMonitor;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.RequestId;
@@ -43,6 +44,7 @@ public final class GrpcCall implements ServerCall {
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicBoolean spoke = new AtomicBoolean();
+    private final StalledClientMonitor stalls;
     private volatile Runnable onRoom = () -> {};
     // One instance, so that the call waits in the share only once.
     private final Runnable wake = this::resume;
@@ -57,6 +59,7 @@ public final class GrpcCall implements ServerCall {
         this.memory = memory;
         this.hurry = hurry;
         this.raw = raw;
+        this.stalls = StalledClientMonitor.forResponse(memory, raw, waiting::get);
         this.principal = principal;
         this.failures = failures;
     }
@@ -109,10 +112,12 @@ public final class GrpcCall implements ServerCall {
         Runnable release = memory.hold(framed);
         written.onComplete(done -> {
             release.run();
+            stalls.recordProgress();
             long left = waiting.addAndGet(-framed.length);
             if (left < WAITING_BYTES_MAX / 2) resume();
         });
         if (alone) hurry.run();
+        stalls.start();
     }
 
     /** Whether anything was sent since this was asked last. */
@@ -157,6 +162,7 @@ public final class GrpcCall implements ServerCall {
     /** The client is gone, or has cancelled. */
     void abandoned() {
         over.set(true);
+        memory.cancelWait(wake);
     }
 
     boolean isOver() {

@@ -24,10 +24,12 @@ public final class MemoryShare {
     private static final int SMALL_RESERVE_DIVISOR = 4;
     private static final int OVERDRAFT_DIVISOR = 4;
     private static final int ALMOST_EMPTY_DIVISOR = 8;
+    private static final Duration RECENTLY = Duration.ofSeconds(2);
 
     private final String name;
     private final LongSupplier limit;
     private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong late = new AtomicLong();
     private final Map<Runnable, Long> waiters = new LinkedHashMap<>();
     // Large arrays that several responses send, with the number of those responses.
     private final IdentityHashMap<byte[], Integer> arrays = new IdentityHashMap<>();
@@ -62,6 +64,16 @@ public final class MemoryShare {
     /** Returns whether {@link #refused} grew within this time. */
     public boolean refusedWithin(Duration time) {
         return refused() > 0 && System.nanoTime() - lastRefusalNanos < time.toNanos();
+    }
+
+    /** Returns whether a stream or request is waiting for memory. */
+    public synchronized boolean hasWaiters() {
+        return !waiters.isEmpty();
+    }
+
+    /** Returns whether others need the memory that is in use: they are waiting for it, or were refused recently. */
+    synchronized boolean isContended() {
+        return used() > limit() / ALMOST_EMPTY_DIVISOR && (hasWaiters() || refusedWithin(RECENTLY));
     }
 
     /** Returns an empty reservation. */
@@ -128,6 +140,20 @@ public final class MemoryShare {
         return bytes <= SMALL_BYTES
                 || others <= limit() / OVERDRAFT_DIVISOR
                 || others + bytes <= limit() + limit() / OVERDRAFT_DIVISOR;
+    }
+
+    /**
+     * Holds the response to a request that has waited, although the share has filled up meanwhile. Such responses have an allowance of their
+     * own, a quarter of the limit, which clients that read promptly hardly use. Beyond it, this throws {@link #refusal}.
+     */
+    public synchronized Runnable holdLateResponse(byte[] array) {
+        if (late.get() > limit() / OVERDRAFT_DIVISOR) throw refusal();
+        late.addAndGet(array.length);
+        Runnable release = hold(array);
+        return () -> {
+            late.addAndGet(-array.length);
+            release.run();
+        };
     }
 
     synchronized void countEncoding(long bytes) {

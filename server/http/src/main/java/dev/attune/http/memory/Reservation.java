@@ -13,6 +13,16 @@ public final class Reservation implements AutoCloseable {
         this.share = share;
     }
 
+    /** Returns the reserved size. */
+    public long bytes() {
+        return Math.max(0, bytes.get());
+    }
+
+    /** Changes the size, or fails with {@code OVERLOADED} if the share has no room. */
+    public void require(long to) {
+        if (!tryResize(to)) throw share.refusal();
+    }
+
     /** Changes the size if the share has room, and returns whether it had. */
     public boolean tryResize(long to) {
         return resize(to, false);
@@ -34,7 +44,7 @@ public final class Reservation implements AutoCloseable {
 
     /** Runs the step that makes a response of the reserved result. The reservation does not count against that response. */
     public void encode(Runnable step) {
-        long held = Math.max(0, bytes.get());
+        long held = bytes();
         share.countEncoding(held);
         try {
             step.run();

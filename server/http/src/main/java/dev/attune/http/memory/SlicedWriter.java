@@ -16,6 +16,7 @@ public final class SlicedWriter {
 
     private final Iterator<Buffer> slices;
     private final Sink sink;
+    private final StalledClientMonitor stalls;
     private final Promise<Void> done = Promise.promise();
 
     /** Writes one slice. */
@@ -24,19 +25,20 @@ public final class SlicedWriter {
         Future<Void> write(Buffer slice, boolean last);
     }
 
-    private SlicedWriter(Iterator<Buffer> slices, Sink sink) {
+    private SlicedWriter(Iterator<Buffer> slices, StalledClientMonitor stalls, Sink sink) {
+        this.stalls = stalls;
         this.slices = slices;
         this.sink = sink;
     }
 
     /** Completes when the last slice is written or a write has failed. */
-    public static Future<Void> write(byte[] bytes, Sink sink) {
-        return write(slice(bytes), sink);
+    public static Future<Void> write(byte[] bytes, StalledClientMonitor stalls, Sink sink) {
+        return write(slice(bytes), stalls, sink);
     }
 
     /** Writes slices that are made on demand; there must be at least one. */
-    public static Future<Void> write(Iterator<Buffer> slices, Sink sink) {
-        SlicedWriter writer = new SlicedWriter(slices, sink);
+    public static Future<Void> write(Iterator<Buffer> slices, StalledClientMonitor stalls, Sink sink) {
+        SlicedWriter writer = new SlicedWriter(slices, stalls, sink);
         writer.next();
         return writer.done.future();
     }
@@ -57,6 +59,7 @@ public final class SlicedWriter {
             slice = writeSlice();
         } while (slice.succeeded() && slices.hasNext());
         slice.onComplete(result -> {
+            stalls.recordProgress();
             if (result.failed() || !slices.hasNext()) done.handle(result);
             else next();
         });

@@ -2,6 +2,7 @@ package dev.attune.server.session;
 
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.SlicedWriter;
+import dev.attune.http.memory.StalledClientMonitor;
 import dev.attune.model.session.FrameBatch;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Encoder;
@@ -10,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
+import io.vertx.core.internal.http.WebSocketInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -25,6 +27,7 @@ final class FrameOutbox {
     private final Context loop;
     private final Runnable drained;
     private final MemoryShare memory;
+    private final StalledClientMonitor stalls;
     private final ConcurrentLinkedQueue<Item> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -38,6 +41,8 @@ final class FrameOutbox {
         this.socket = socket;
         this.loop = loop;
         this.drained = drained;
+        this.stalls = StalledClientMonitor.forConnection(
+                memory, ((WebSocketInternal) socket).channelHandlerContext().channel(), waitingBytes::get);
     }
 
     /** Head and body of one frame; the body may be shared with other clients. */
@@ -59,6 +64,7 @@ final class FrameOutbox {
         queue.add(new Item(head, body, memory.hold(body)));
         if (closed) close();
         else schedule();
+        stalls.start();
     }
 
     /** Returns whether the node has memory for a stream's frame. If not, the session is told as when frames have drained. */
@@ -77,6 +83,7 @@ final class FrameOutbox {
 
     void close() {
         closed = true;
+        memory.cancelWait(wake);
         for (Item item = queue.poll(); item != null; item = queue.poll()) item.release.run();
     }
 
@@ -96,6 +103,7 @@ final class FrameOutbox {
         Future<Void> written =
                 first.size() > SessionProtocol.BATCH_BYTES_TARGET ? writeInFragments(first) : writeBatch(items);
         written.onComplete(done -> {
+            stalls.recordProgress();
             for (Item each : items) {
                 waitingBytes.addAndGet(-each.size());
                 each.release.run();
@@ -131,6 +139,8 @@ final class FrameOutbox {
                 .toArray();
         return socket.writeFrame(WebSocketFrame.binaryFrame(Buffer.buffer(start), false))
                 .compose(begun -> SlicedWriter.write(
-                        item.body, (slice, last) -> socket.writeFrame(WebSocketFrame.continuationFrame(slice, last))));
+                        item.body,
+                        stalls,
+                        (slice, last) -> socket.writeFrame(WebSocketFrame.continuationFrame(slice, last))));
     }
 }

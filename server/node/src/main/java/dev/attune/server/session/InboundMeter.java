@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Counts the bytes of a session's message while it arrives, because the WebSocket library collects a whole message before it passes it on.
@@ -16,6 +17,7 @@ final class InboundMeter extends ChannelInboundHandlerAdapter {
     private static final int UNCOUNTED_BYTES = 128 << 10;
     // The library's buffer doubles as it grows.
     private static final int WEIGHT = 2;
+    private static final int LINGER_SECONDS = 2;
 
     private final Reservation held;
     private final Runnable onFull;
@@ -40,7 +42,8 @@ final class InboundMeter extends ChannelInboundHandlerAdapter {
         if (!full && bytes > UNCOUNTED_BYTES && !held.tryResize(bytes * WEIGHT)) {
             full = true;
             onFull.run();
-            context.close();
+            // Closing with unread input resets the connection, and the client would not see the reason.
+            context.executor().schedule(() -> context.close(), LINGER_SECONDS, TimeUnit.SECONDS);
         }
         if (full) ReferenceCountUtil.release(message);
         else context.fireChannelRead(message);

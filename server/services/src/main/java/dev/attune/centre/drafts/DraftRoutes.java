@@ -47,12 +47,14 @@ public final class DraftRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> editPolicy(Request request) {
+        request.declareReadOnly();
         return drafts.editPolicy(
                         request.principal(), FileRequests.coordinate(request), request.json(PolicyDraftRequest.class))
                 .thenApply(result -> Reply.json(200, result));
     }
 
     private CompletableFuture<Reply> editJson(Request request) {
+        request.declareReadOnly();
         return drafts.editJson(
                         request.principal(), FileRequests.coordinate(request), request.json(JsonDraftRequest.class))
                 .thenApply(result -> Reply.json(200, result));
@@ -76,6 +78,7 @@ public final class DraftRoutes implements Routes {
         if (edits != (body.edits() != null))
             throw FileRequests.invalid(
                     edits ? "edits: missing" : "edits: not accepted here (expected: the route draft/edit)");
+        request.declareReadOnly();
         return drafts.edit(request.principal(), FileRequests.coordinate(request), body)
                 .thenApply(result -> Reply.json(200, result));
     }

@@ -6,14 +6,13 @@ import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
+import dev.attune.http.memory.SoftCache;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Lists an application's files, once for a fleet that asks at one revision. Checks no rights. Safe for all threads. */
 final class ApplicationListings {
@@ -21,7 +20,7 @@ final class ApplicationListings {
     private static final int KEPT_FILES_MAX = 256;
 
     private final KeyspaceClient reads;
-    private final Map<Application, Kept> kept = new ConcurrentHashMap<>();
+    private final SoftCache<Application, Kept> kept = new SoftCache<>(KEPT_MAX);
 
     private record Application(String environment, String name) {}
 
@@ -66,7 +65,7 @@ final class ApplicationListings {
                     files.add(new FileListing.Entry(FileKeys.parse(each.key()).file(), pointer));
             }
             FileListing listing = new FileListing(read.revision(), files);
-            if (kept.size() >= KEPT_MAX) kept.clear();
+
             if (files.size() <= KEPT_FILES_MAX)
                 kept.put(name, new Kept(Operation.Range.of(KeyRange.key(pointers.start())), listing));
             return listing;

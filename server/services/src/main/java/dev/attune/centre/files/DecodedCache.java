@@ -1,8 +1,8 @@
 package dev.attune.centre.files;
 
+import dev.attune.http.memory.SoftCache;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -14,7 +14,7 @@ final class DecodedCache<T> {
     private static final int KEPT_MAX = 4_096;
 
     private final Function<Bytes, T> decode;
-    private final ConcurrentHashMap<Bytes, Kept<T>> kept = new ConcurrentHashMap<>();
+    private final SoftCache<Bytes, Kept<T>> kept = new SoftCache<>(KEPT_MAX);
 
     private record Kept<T>(long revision, T value) {}
 
@@ -27,7 +27,7 @@ final class DecodedCache<T> {
         // A key never has two values at one revision.
         if (known != null && known.revision() == found.modRevision()) return known.value();
         T value = decode.apply(found.value());
-        if (kept.size() >= KEPT_MAX) kept.clear();
+
         kept.put(found.key(), new Kept<>(found.modRevision(), value));
         return value;
     }

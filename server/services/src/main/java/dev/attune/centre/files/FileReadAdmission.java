@@ -5,6 +5,8 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.http.memory.LargeWork;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -38,6 +40,16 @@ public final class FileReadAdmission {
                     releases.add(KeyRange.key(FileKeys.release(file, number)));
             }
             return reads.measure(releases);
+        });
+    }
+
+    /** Admits a read that parses and compares files. If they are large, it reserves the memory for that, or fails with {@code OVERLOADED}. */
+    public CompletableFuture<Void> admitComparison(KeyRange pointers, Reservation memory) {
+        return measure(pointers).thenAccept(bytes -> {
+            if (bytes <= LargeWork.BYTES) return;
+            if (LargeWork.isBacklogged()) throw LargeWork.refusal();
+            // The files are compared one at a time.
+            memory.require(Math.min(bytes, FileService.TEXT_BYTES_MAX) * MemoryBudget.PARSE_WEIGHT);
         });
     }
 

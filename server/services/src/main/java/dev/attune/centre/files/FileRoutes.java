@@ -32,7 +32,6 @@ import dev.attune.model.kv.KeyRange;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Files over HTTP: put text, get, list, history, diff, roll back, delete. */
@@ -61,8 +60,7 @@ public final class FileRoutes implements Routes {
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts("application/octet-stream")
                 .summary("Release the body as the file's text. If-Match: the release you edited."));
-        table.add(reading(FileRequests.onFile(
-                        Route.get(FILE, Permission.READ, "getFile", request -> whenAdmitted(request, this::get))))
+        table.add(reading(FileRequests.onFile(Route.get(FILE, Permission.READ, "getFile", this::getIfAdmitted)))
                 .query("release", "number of the release; the current one when absent")
                 .query(
                         "secrets",
@@ -122,8 +120,8 @@ public final class FileRoutes implements Routes {
                 .headers(ApiHeader.WARNING)
                 .needs(Verb.ROLLBACK)
                 .summary("Make a new release with the text of an earlier one."));
-        table.add(reading(FileRequests.onFile(Route.get(
-                        FILE + "/diff", Permission.READ, "diffFile", request -> whenAdmitted(request, this::diff))))
+        table.add(reading(FileRequests.onFile(
+                        Route.get(FILE + "/diff", Permission.READ, "diffFile", this::diffIfAdmitted)))
                 .query("from", "number of the older release; the parent of 'to' when absent")
                 .query("to", "number of the newer release; the current one when absent")
                 .query("context", "only so many unchanged lines around each change, and the last line; all when absent")
@@ -222,9 +220,17 @@ public final class FileRoutes implements Routes {
                 .thenApply(revision -> Reply.empty(204).revision(revision).warning(warning)));
     }
 
-    private CompletableFuture<Reply> whenAdmitted(Request request, Function<Request, CompletableFuture<Reply>> read) {
-        return files.admitRead(request.principal(), KeyRange.key(FileKeys.pointer(FileRequests.coordinate(request))))
-                .thenCompose(admitted -> read.apply(request));
+    private CompletableFuture<Reply> getIfAdmitted(Request request) {
+        return files.admitRead(request.principal(), pointerOf(request)).thenCompose(admitted -> get(request));
+    }
+
+    private CompletableFuture<Reply> diffIfAdmitted(Request request) {
+        return files.admitComparison(request.principal(), pointerOf(request), request.responseMemory())
+                .thenCompose(admitted -> diff(request));
+    }
+
+    private static KeyRange pointerOf(Request request) {
+        return KeyRange.key(FileKeys.pointer(FileRequests.coordinate(request)));
     }
 
     private CompletableFuture<Reply> get(Request request) {

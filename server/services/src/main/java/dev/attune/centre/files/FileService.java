@@ -18,6 +18,7 @@ import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -336,6 +337,12 @@ public final class FileService {
     public CompletableFuture<Void> admitRead(Principal caller, @Nullable KeyRange pointers) {
         caller.require(Permission.KNOWN);
         return new FileReadAdmission(writes.keyspaceClient()).admit(pointers);
+    }
+
+    /** See {@link FileReadAdmission#admitComparison}. */
+    public CompletableFuture<Void> admitComparison(Principal caller, KeyRange pointers, Reservation memory) {
+        caller.require(Permission.KNOWN);
+        return new FileReadAdmission(writes.keyspaceClient()).admitComparison(pointers, memory);
     }
 
     /** Returns the deleted files of an application that the caller may see. */

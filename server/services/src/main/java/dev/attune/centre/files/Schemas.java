@@ -10,7 +10,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.FileSettings;
-import dev.attune.http.memory.LargeWork;
+import dev.attune.http.memory.SoftCache;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
@@ -19,10 +19,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Checks texts against the schema that their file names; schemas stay compiled. Callable from any thread. */
@@ -30,14 +27,7 @@ final class Schemas {
     private static final int KEPT_MAX = 64;
 
     private final KeyspaceClient reads;
-    private final Map<String, FileSchema> compiled = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, FileSchema> eldest) {
-            return size() > KEPT_MAX;
-        }
-    });
+    private final SoftCache<String, FileSchema> compiled = new SoftCache<>(KEPT_MAX);
 
     Schemas(KeyspaceClient reads) {
         this.reads = reads;
@@ -103,8 +93,7 @@ final class Schemas {
         FileSchema known = compiled.get(sha256);
         if (known != null) return known;
         FileSchema schema = FileSchema.of(place.file(), text);
-        // Only one large schema stays compiled.
-        if (text.size() > LargeWork.BYTES) compiled.clear();
+
         compiled.put(sha256, schema);
         return schema;
     }

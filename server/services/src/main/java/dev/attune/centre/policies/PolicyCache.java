@@ -5,16 +5,14 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.Documents;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.http.memory.SoftCache;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.tuning.policy.Policy;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Texts of releases, and the policies in them, read once: releases never change. Safe for all threads. */
@@ -24,8 +22,8 @@ public final class PolicyCache {
 
     private final KeyspaceClient reads;
     private final PolicyTexts texts;
-    private final Map<Bytes, Release> releases = bounded();
-    private final Map<Bytes, Page> pages = bounded();
+    private final SoftCache<Bytes, Release> releases = new SoftCache<>(KEPT_MAX);
+    private final SoftCache<Bytes, Page> pages = new SoftCache<>(KEPT_MAX);
 
     /**
      * What a policy file holds.
@@ -72,17 +70,6 @@ public final class PolicyCache {
             }
             pages.put(key, page);
             return page;
-        });
-    }
-
-    private static <V> Map<Bytes, V> bounded() {
-        return Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<Bytes, V> eldest) {
-                return size() > KEPT_MAX;
-            }
         });
     }
 }

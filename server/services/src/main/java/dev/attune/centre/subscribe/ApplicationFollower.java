@@ -196,6 +196,7 @@ final class ApplicationFollower {
 
     void leave(Subscriber subscriber) {
         lane.execute(() -> {
+            memory.responses().cancelWait(subscriber.wake);
             everyone.remove(subscriber);
             arrived.remove(subscriber);
             waiting.remove(subscriber);

@@ -7,6 +7,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
+import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -72,7 +73,10 @@ final class FileCache {
     /** Evicts until {@code needed} more bytes fit. The most recently used value stays, so that its user can finish. */
     private synchronized void evict(long needed) {
         for (Reference<?> gone = collected.poll(); gone != null; gone = collected.poll()) forget(gone);
-        while (bytes + needed > share.limit() && usages.size() > 1) {
+        held.resize(bytes);
+        // Watched flag files are in the same share, and cannot be evicted.
+        long capacity = share.limit() - (share.used() - bytes);
+        while (bytes + needed > capacity && usages.size() > 1) {
             WeakReference<Slot<?>> oldest = usages.values().iterator().next().slot;
             forget(oldest);
             Slot<?> slot = oldest.get();
@@ -99,19 +103,20 @@ final class FileCache {
      */
     final class Slot<T> {
         private final WeakReference<Slot<?>> self = new WeakReference<>(this, collected);
-        private @Nullable T value;
+        // Soft, because parsing a file briefly takes more memory than its result.
+        private @Nullable SoftReference<T> value;
 
         /** Returns the value, or null if it was evicted or never set. */
         @Nullable T get() {
             synchronized (FileCache.this) {
-                return usages.get(self) == null ? null : value;
+                return usages.get(self) == null || value == null ? null : value.get();
             }
         }
 
         void set(T fresh, long valueBytes) {
             synchronized (FileCache.this) {
                 forget(self);
-                value = fresh;
+                value = new SoftReference<>(fresh);
                 usages.put(self, new Usage(self, valueBytes));
                 bytes += valueBytes;
                 evict(0);

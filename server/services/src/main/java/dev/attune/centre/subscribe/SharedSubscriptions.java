@@ -4,6 +4,7 @@ import dev.attune.access.FilePermissions;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.centre.audit.Audit;
+import dev.attune.centre.audit.AuditTrail.Wish;
 import dev.attune.centre.files.FileReadAdmission;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
@@ -119,6 +120,7 @@ public final class SharedSubscriptions implements SubscriptionService {
                             new SubscriptionAdmission(
                                     new FileReadAdmission(new KeyspaceClient(keyspace)),
                                     cache,
+                                    memory.responses(),
                                     FileKeys.pointers(name.environment, name.application)))
                     : present;
             one.holders++;

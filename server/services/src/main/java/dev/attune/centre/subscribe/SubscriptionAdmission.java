@@ -4,6 +4,7 @@ import dev.attune.centre.files.FileReadAdmission;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.kv.KeyRange;
 import java.util.HashSet;
@@ -14,10 +15,12 @@ import java.util.concurrent.CompletableFuture;
 final class SubscriptionAdmission {
     private final FileReadAdmission sizes;
     private final FileCache cache;
+    private final MemoryShare responses;
     private final KeyRange pointers;
     private final CompletableFuture<Long> initialBytes;
 
-    SubscriptionAdmission(FileReadAdmission sizes, FileCache cache, KeyRange pointers) {
+    SubscriptionAdmission(FileReadAdmission sizes, FileCache cache, MemoryShare responses, KeyRange pointers) {
+        this.responses = responses;
         this.sizes = sizes;
         this.cache = cache;
         this.pointers = pointers;
@@ -42,8 +45,11 @@ final class SubscriptionAdmission {
     }
 
     private CompletableFuture<Void> check(Subscriber subscriber, long parsedBytes) {
-        subscriber.large = cache.isLarge(parsedBytes);
-        if (subscriber.large && LargeWork.isBacklogged()) throw LargeWork.refusal();
+        boolean large = cache.isLarge(parsedBytes);
+        // One large file is enough for the first load to wait for a large-work thread.
+        subscriber.large = large || parsedBytes > (long) LargeWork.BYTES * MemoryBudget.PARSE_WEIGHT;
+        if (large && LargeWork.isBacklogged()) throw LargeWork.refusal();
+        if (large && responses.hasWaiters()) throw responses.refusal();
         if (cache.permits(parsedBytes * SharedUpdate.TEXT_COPIES / ParsedRelease.TEXT_WEIGHT))
             return CompletableFuture.completedFuture(null);
         return measureView(subscriber)

@@ -46,7 +46,8 @@ public final class TimelineRoutes implements Routes {
                         FileRequests.name("environment", request.path("env")),
                         FileRequests.name("application", request.path("app")),
                         request.queryTime("before", Long.MAX_VALUE),
-                        limit)
+                        limit,
+                        request.responseMemory())
                 .thenApply(page -> Reply.json(
                         200,
                         new TimelinePage(

@@ -14,6 +14,8 @@ import dev.attune.config.change.Change;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.release.FileKeys;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -41,6 +43,8 @@ public final class TimelineService {
 
     /** A page ends after the keys of this much content were compared. */
     private static final int COMPARED_BYTES = 3 << 20;
+    // The objects of a changed key, without its text.
+    private static final int KEY_BYTES = 200;
 
     private final FileService files;
     private final ChangeService changes;
@@ -61,12 +65,22 @@ public final class TimelineService {
      */
     public record Page(List<TimelineEntry> entries, long beforeMillis) {}
 
-    /** What happened before a moment, newest first, at least {@code limit} entries as long as there are as many. */
+    /**
+     * Returns the events before a time, newest first. The page has at least {@code limit} entries if there are that many, unless they are large.
+     *
+     * @param memory grows to hold the page and its encoded form
+     */
     public CompletableFuture<Page> of(
-            Principal caller, String environment, String application, long beforeMillis, int limit) {
+            Principal caller,
+            String environment,
+            String application,
+            long beforeMillis,
+            int limit,
+            Reservation memory) {
         caller.require(List.of(Verb.READ), environment, application, "");
-        return files.admitRead(caller, FileKeys.pointers(environment, application))
-                .thenCompose(admitted -> readPage(caller, environment, application, beforeMillis, limit));
+        return files.admitComparison(caller, FileKeys.pointers(environment, application), memory)
+                .thenCompose(admitted -> readPage(caller, environment, application, beforeMillis, limit))
+                .thenCompose(page -> new KeyComparison(caller, memory).addKeys(page));
     }
 
     private CompletableFuture<Page> readPage(
@@ -96,8 +110,7 @@ public final class TimelineService {
                                 entries.addAll(failed(moved.join(), application));
                                 return page(entries, complete, beforeMillis, limit);
                             });
-                })
-                .thenCompose(page -> new KeyComparison(caller).addKeys(page));
+                });
     }
 
     /**
@@ -145,9 +158,13 @@ public final class TimelineService {
     private final class KeyComparison {
         private final Principal caller;
         private final List<TimelineEntry> done = new ArrayList<>();
+        private final Reservation memory;
         private long comparedBytes;
+        private long resultBytes;
+        private boolean full;
 
-        KeyComparison(Principal caller) {
+        KeyComparison(Principal caller, Reservation memory) {
+            this.memory = memory;
             this.caller = caller;
         }
 
@@ -162,8 +179,7 @@ public final class TimelineService {
         }
 
         private CompletableFuture<Void> add(TimelineEntry entry) {
-            if (comparedBytes >= COMPARED_BYTES
-                    && entry.atMillis() != done.get(done.size() - 1).atMillis())
+            if (full && entry.atMillis() != done.get(done.size() - 1).atMillis())
                 return CompletableFuture.completedFuture(null);
             if (entry.number() == 0)
                 return CompletableFuture.completedFuture(entry).thenAccept(done::add);
@@ -175,9 +191,17 @@ public final class TimelineService {
                                 && known.code() == ErrorCode.NOT_FOUND) return List.of();
                         throw new CompletionException(Problems.unwrap(failure));
                     })
-                    .thenAccept(keys -> done.add(entry.withKeys(keys.stream()
-                            .map(key -> key.mapValues(Secrets::mask))
-                            .toList())));
+                    .thenAccept(keys -> append(entry, keys));
+        }
+
+        private void append(TimelineEntry entry, List<KeyDiff.Entry> keys) {
+            done.add(entry.withKeys(
+                    keys.stream().map(key -> key.mapValues(Secrets::mask)).toList()));
+            for (KeyDiff.Entry each : keys)
+                resultBytes += KEY_BYTES + (long) MemoryBudget.READ_WEIGHT * each.countCharacters();
+            boolean fits = resultBytes <= memory.bytes() || memory.tryResize(resultBytes);
+            if (!fits) memory.resize(resultBytes);
+            full |= !fits || comparedBytes >= COMPARED_BYTES;
         }
 
         private CompletableFuture<List<KeyDiff.Entry>> compareWithParent(Coordinate file, FileView after) {

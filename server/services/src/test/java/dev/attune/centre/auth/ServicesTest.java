@@ -59,11 +59,14 @@ import dev.attune.centre.transfer.EnvironmentExporter;
 import dev.attune.config.audit.AuditSettings;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.Format;
+import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.consensus.MemberId;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -193,6 +196,18 @@ final class ServicesTest {
         matrix.row("PromotionService.promote/3", Set.of(Verb.EDIT), by -> service.promote(by, "prod", request));
     }
 
+    private void describeComparisons(TimelineService timeline, FileService files) {
+        Reservation memory = MemoryBudget.ofHeap().responses().reservation();
+        matrix.row(
+                "TimelineService.of/6",
+                Set.of(Verb.READ),
+                by -> timeline.of(by, "prod", "orders", Long.MAX_VALUE, 10, memory));
+        matrix.row(
+                "FileService.admitComparison/3",
+                Permission.KNOWN,
+                by -> files.admitComparison(by, FileKeys.pointers("prod", "orders"), memory));
+    }
+
     private void describe() {
         Audit audit = new Audit(Clock.systemUTC());
         KeyspaceClient reads = new KeyspaceClient(store);
@@ -236,7 +251,7 @@ final class ServicesTest {
                 changes,
                 rollouts.rollouts(),
                 (by, environment, application) -> CompletableFuture.completedFuture(List.of()));
-        matrix.row("TimelineService.of/5", read, by -> timeline.of(by, "prod", "orders", Long.MAX_VALUE, 10));
+        describeComparisons(timeline, files);
         matrix.row("OverviewService.of/1", Permission.KNOWN, attention::of);
         ReleaseRetention retention = new ReleaseRetention(reads, audit, Clock.systemUTC());
         estate(new BulkFileService(files, new SettingsService(reads, audit), Secrets.none(), retention));

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The largest permitted requests of every protocol, by name. Thread-safe. */
@@ -162,6 +163,23 @@ final class LargeRequests {
                         "nacos", "/nacos/v1/cs/configs?dataId=application.properties&group=" + application(n)));
         byName.put(
                 "openfeature", (node, n) -> node.send("openfeature", "POST", "/ofrep/v1/evaluate/flags", FLAG_CONTEXT));
+        byName.put(
+                "large flag file",
+                (node, n) -> node.send(
+                        "openfeature",
+                        "POST",
+                        "/ofrep/v1/evaluate/flags?selector=flags" + n % applications,
+                        utf8("{}")));
+    }
+
+    /** Releases flags that are within the limit of a 128 MiB heap. Each application gets different ones. */
+    static RequestOutcome releaseFlags(NodeClient node, int application) throws IOException {
+        String flags = IntStream.range(0, 7_000)
+                .mapToObj(flag -> "\"f" + application + "-" + flag
+                        + "\": {\"state\": \"ENABLED\", \"variants\": {\"on\": true}, \"defaultVariant\": \"on\"}")
+                .collect(Collectors.joining(","));
+        return node.send(
+                API, "PUT", APPS + "flags" + application + "/files/flags.json", utf8("{\"flags\": {" + flags + "}}"));
     }
 
     private void addSdkWrites() {

@@ -150,6 +150,7 @@ class OverloadIT {
         IntStream.range(0, APPLICATIONS * FILES)
                 .parallel()
                 .forEach(i -> untilServed(() -> LargeRequests.release(node, i / FILES, i % FILES, 0)));
+        IntStream.range(0, APPLICATIONS).forEach(i -> untilServed(() -> LargeRequests.releaseFlags(node, i)));
         for (int version : List.of(1, 2)) untilServed(() -> LargeRequests.releaseDenseFiles(node, version));
         untilServed(() -> node.send(
                 API, "PUT", "/api/v1/envs/prod/apps/small/files/application.properties", LargeRequests.utf8("a=1")));

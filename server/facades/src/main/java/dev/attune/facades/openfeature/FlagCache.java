@@ -1,0 +1,94 @@
+package dev.attune.facades.openfeature;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import dev.attune.facades.ServedText;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
+import dev.attune.http.memory.SoftCache;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ConfigUpdate;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Parses each flag file once for all callers, and counts the files that watches retain in the memory budget. Thread-safe. */
+final class FlagCache {
+    private static final int UNWATCHED_MAX = 64;
+    // A JSON tree takes about this multiple of its text.
+    private static final int WEIGHT = 16;
+
+    private final Bucketing bucketing;
+    private final MemoryShare share;
+    private final Reservation held;
+    private final SoftCache<HashCode, Parsed> recent = new SoftCache<>(UNWATCHED_MAX);
+    // Guarded by this.
+    private final Map<HashCode, Parsed> watched = new HashMap<>();
+    private final Multiset<HashCode> watchers = HashMultiset.create();
+    private long watchedBytes;
+
+    /**
+     * A parsed flag file.
+     *
+     * @param digest identifies the served text, which depends on the caller's permission to read secrets
+     * @param bytes the estimated memory
+     */
+    record Parsed(HashCode digest, FlagSet flags, long bytes) {}
+
+    FlagCache(Bucketing bucketing, MemoryShare share) {
+        this.bucketing = bucketing;
+        this.share = share;
+        this.held = share.reservation();
+    }
+
+    /** Returns the flags in an update, or fails with {@code TOO_LARGE} if the heap is too small for them. */
+    Parsed parse(ConfigUpdate update) {
+        String text = update.files().isEmpty()
+                ? FlagSet.EMPTY.text()
+                : ServedText.of(update.files().get(0));
+        if ((long) text.length() * WEIGHT > share.limit())
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The flag file has more than " + share.limit() / WEIGHT
+                            + " characters, this node's limit (derived from ATTUNE_HEAP).");
+        return parse(Hashing.sha256().hashString(text, StandardCharsets.UTF_8), text);
+    }
+
+    private synchronized Parsed parse(HashCode digest, String text) {
+        Parsed parsed = watched.containsKey(digest) ? watched.get(digest) : recent.get(digest);
+        if (parsed == null) {
+            parsed = new Parsed(digest, FlagSet.parse(text, bucketing), (long) text.length() * WEIGHT);
+            recent.put(digest, parsed);
+        }
+        return parsed;
+    }
+
+    /**
+     * Counts a file until it is released, or fails with {@code OVERLOADED}.
+     *
+     * @param replaced the watch's previous version of the file, which is released on success
+     */
+    synchronized void retain(Parsed file, @Nullable Parsed replaced) {
+        if (!watched.containsKey(file.digest)) {
+            if (watchedBytes + file.bytes - (replaced == null ? 0 : replaced.bytes) > share.limit())
+                throw share.refusal();
+            watched.put(file.digest, file);
+            watchedBytes += file.bytes;
+            held.resize(watchedBytes);
+        }
+        watchers.add(file.digest);
+        if (replaced != null) release(replaced);
+    }
+
+    synchronized void release(Parsed file) {
+        watchers.remove(file.digest);
+        if (watchers.contains(file.digest)) return;
+        watched.remove(file.digest);
+        watchedBytes -= file.bytes;
+        held.resize(watchedBytes);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.attune.facades.openfeature;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.ConfigUpdate;
+import dev.attune.model.config.FileContent;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class FlagCacheTest {
+    private final MemoryShare share = new MemoryShare("files", () -> 1_000_000);
+    private final FlagCache cache = new FlagCache(Bucketing.CURRENT, share);
+
+    @Test
+    void watchedFiles_areCountedOnceAndRefusedBeyondTheShare() {
+        FlagCache.Parsed first = cache.parse(createFile(40_000));
+        FlagCache.Parsed other = cache.parse(createFile(40_001));
+        cache.retain(first, null);
+        cache.retain(cache.parse(createFile(40_000)), null);
+        assertThat(share.used()).isEqualTo(first.bytes());
+        assertThatThrownBy(() -> cache.retain(other, null)).hasMessageContaining("memory for files");
+
+        cache.retain(other, first);
+        cache.retain(other, first);
+        assertThat(share.used()).as("after both watches got a new release").isEqualTo(other.bytes());
+
+        cache.release(other);
+        cache.release(other);
+        assertThat(share.used()).isZero();
+    }
+
+    @Test
+    void fileAboveTheShare_isRefused() {
+        assertThatThrownBy(() -> cache.parse(createFile(70_000))).hasMessageContainingAll("62500", "ATTUNE_HEAP");
+    }
+
+    private static ConfigUpdate createFile(int padding) {
+        Bytes text = Bytes.utf8("{\"flags\": {}}" + " ".repeat(padding));
+        return new ConfigUpdate(
+                1,
+                true,
+                List.of(new FileContent("flags.json", "default", 1, 1, "0".repeat(64), text, null)),
+                List.of());
+    }
+}

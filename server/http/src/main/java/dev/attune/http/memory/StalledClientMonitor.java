@@ -1,0 +1,81 @@
+package dev.attune.http.memory;
+
+import io.netty.channel.Channel;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Disconnects a client that has stopped reading while other clients need the memory of its queued responses. Without that need, a
+ * client may pause for any time. Thread-safe.
+ */
+public final class StalledClientMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(StalledClientMonitor.class);
+    private static final int TIMEOUT_SECONDS = 5;
+    // INTERNAL_ERROR, after which etcd's clients resume their watches.
+    private static final int RESET_CODE = 2;
+
+    private final MemoryShare memory;
+    private final Channel channel;
+    private final LongSupplier queuedBytes;
+    private final Runnable disconnect;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final AtomicInteger stalledSeconds = new AtomicInteger();
+
+    private StalledClientMonitor(MemoryShare memory, Channel channel, LongSupplier queuedBytes, Runnable disconnect) {
+        this.memory = memory;
+        this.channel = channel;
+        this.queuedBytes = queuedBytes;
+        this.disconnect = disconnect;
+    }
+
+    /** Returns a monitor that closes the connection. */
+    public static StalledClientMonitor forConnection(MemoryShare memory, Channel channel, LongSupplier queuedBytes) {
+        // The pipeline's handlers would wait for the queued data before they close.
+        return new StalledClientMonitor(memory, channel, queuedBytes, () -> channel.pipeline()
+                .firstContext()
+                .close());
+    }
+
+    /** Returns a monitor that ends one response. Other streams of an HTTP/2 connection continue. */
+    public static StalledClientMonitor forResponse(
+            MemoryShare memory, HttpServerRequest request, LongSupplier queuedBytes) {
+        Channel channel = ((ConnectionBase) request.connection()).channel();
+        return request.version() == HttpVersion.HTTP_2
+                ? new StalledClientMonitor(
+                        memory, channel, queuedBytes, () -> request.response().reset(RESET_CODE))
+                : forConnection(memory, channel, queuedBytes);
+    }
+
+    /** Monitors the client if much data is queued for it. Call this after queuing data. */
+    public void start() {
+        if (queuedBytes.getAsLong() > MemoryShare.SMALL_BYTES
+                && channel.isOpen()
+                && scheduled.compareAndSet(false, true)) channel.eventLoop().schedule(this::check, 1, TimeUnit.SECONDS);
+    }
+
+    /** Records that the socket has taken some data. */
+    public void recordProgress() {
+        stalledSeconds.set(0);
+    }
+
+    private void check() {
+        long queued = queuedBytes.getAsLong();
+        if (queued > MemoryShare.SMALL_BYTES
+                && channel.isOpen()
+                && stalledSeconds.incrementAndGet() > TIMEOUT_SECONDS
+                && memory.isContended()) {
+            LOG.warn("event=stalled-client-disconnected address={} queuedBytes={}", channel.remoteAddress(), queued);
+            disconnect.run();
+            return;
+        }
+        scheduled.set(false);
+        start();
+    }
+}

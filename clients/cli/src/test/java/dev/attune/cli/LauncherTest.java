@@ -155,6 +155,14 @@ final class LauncherTest {
     }
 
     @Test
+    void smallHeap_getsASmallYoungGeneration() throws Exception {
+        assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", "128M"), "server"))
+                .contains("-Xmn12m");
+        assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", "2g"), "server"))
+                .doesNotContain("-Xmn");
+    }
+
+    @Test
     void collectorInJavaOptions_replacesTheSerialCollectorAndItsSizes() throws Exception {
         assertThat(startWithPath(pathWithJdk(), Map.of(), "server")).contains("UseSerialGC", "-Xmn");
         assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_JAVA_OPTS", "-XX:+UseG1GC"), "server"))

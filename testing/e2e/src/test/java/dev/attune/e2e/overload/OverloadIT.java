@@ -124,8 +124,23 @@ class OverloadIT {
                 .isEmpty();
     }
 
-    /** The heap limit is in an argument file, so that it can change between starts. */
+    /**
+     * The heap limit is in an argument file, so that it can change between starts. The full run uses the launcher, because its JVM options
+     * affect the response times.
+     */
     private static ServerProcess.JvmSetup jvm(Path heap) {
+        if (FULL) {
+            String launcher = Path.of("../../dist/target/attune/bin/attune")
+                    .toAbsolutePath()
+                    .toString();
+            // The shell drops the file's name and "java -cp CLASS_PATH MAIN_CLASS".
+            String script = "export ATTUNE_HEAP=$(sed s/-Xmx// \"$1\"); shift 5; exec \"$0\" server \"$@\"";
+            return new ServerProcess.JvmSetup(
+                    List.of("sh", "-c", script, launcher, heap.toString()),
+                    List.of(),
+                    ".",
+                    Map.of("ATTUNE_NO_CDS", "1"));
+        }
         ServerProcess.JvmSetup usual = ServerProcess.JvmSetup.forTests();
         List<String> options = new ArrayList<>(usual.options());
         options.add("@" + heap);

@@ -26,6 +26,8 @@ final class FlagCache {
     private final MemoryShare share;
     private final Reservation held;
     private final SoftCache<HashCode, Parsed> recent = new SoftCache<>(UNWATCHED_MAX);
+    // One file is parsed at a time. Lookups and releases do not wait for it.
+    private final Object parsing = new Object();
     // Guarded by this.
     private final Map<HashCode, Parsed> watched = new HashMap<>();
     private final Multiset<HashCode> watchers = HashMultiset.create();
@@ -55,16 +57,20 @@ final class FlagCache {
                     ErrorCode.TOO_LARGE,
                     "The flag file has more than " + share.limit() / WEIGHT
                             + " characters, this node's limit (derived from ATTUNE_HEAP).");
-        return parse(Hashing.sha256().hashString(text, StandardCharsets.UTF_8), text);
+        HashCode digest = Hashing.sha256().hashString(text, StandardCharsets.UTF_8);
+        Parsed parsed = find(digest);
+        if (parsed != null) return parsed;
+        synchronized (parsing) {
+            parsed = find(digest);
+            if (parsed == null)
+                parsed = new Parsed(digest, FlagSet.parse(text, bucketing), (long) text.length() * WEIGHT);
+            recent.put(digest, parsed);
+            return parsed;
+        }
     }
 
-    private synchronized Parsed parse(HashCode digest, String text) {
-        Parsed parsed = watched.containsKey(digest) ? watched.get(digest) : recent.get(digest);
-        if (parsed == null) {
-            parsed = new Parsed(digest, FlagSet.parse(text, bucketing), (long) text.length() * WEIGHT);
-            recent.put(digest, parsed);
-        }
-        return parsed;
+    private synchronized @Nullable Parsed find(HashCode digest) {
+        return watched.containsKey(digest) ? watched.get(digest) : recent.get(digest);
     }
 
     /**

@@ -13,6 +13,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Refuses new subscribers of one large application by stored sizes, before they wait for its files. Thread-safe; never blocks. */
 final class SubscriptionAdmission {
+    // One large file is enough for a read to wait for a large-work thread.
+    private static final long SLOW_BYTES = (long) LargeWork.BYTES * MemoryBudget.PARSE_WEIGHT;
+
     private final FileReadAdmission sizes;
     private final FileCache cache;
     private final MemoryShare responses;
@@ -31,6 +34,7 @@ final class SubscriptionAdmission {
     /** Lets the subscriber join, or ends it with {@code TOO_LARGE} or {@code OVERLOADED}. One that resumes always joins. */
     void admit(Subscriber subscriber, ApplicationFollower follower) {
         long parsed = follower.parsedBytes();
+        subscriber.large = parsed > SLOW_BYTES;
         if (subscriber.resumeAfter > 0 || (parsed > 0 && !cache.isLarge(parsed))) {
             follower.join(subscriber);
             return;
@@ -46,8 +50,7 @@ final class SubscriptionAdmission {
 
     private CompletableFuture<Void> check(Subscriber subscriber, long parsedBytes) {
         boolean large = cache.isLarge(parsedBytes);
-        // One large file is enough for the first load to wait for a large-work thread.
-        subscriber.large = large || parsedBytes > (long) LargeWork.BYTES * MemoryBudget.PARSE_WEIGHT;
+        subscriber.large = large || parsedBytes > SLOW_BYTES;
         if (large && LargeWork.isBacklogged()) throw LargeWork.refusal();
         if (large && responses.hasWaiters()) throw responses.refusal();
         if (cache.permits(parsedBytes * SharedUpdate.TEXT_COPIES / ParsedRelease.TEXT_WEIGHT))

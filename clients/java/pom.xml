@@ -15,4 +15,15 @@
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- A build of the SDK without tests does not need the harness. -->
+      <id>test-jars</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -47,6 +47,7 @@
     <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>13.6</version><optional>true</optional></dependency>
 
     <dependency><groupId>dev.attune</groupId><artifactId>attune-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-validation</artifactId><scope>test</scope></dependency>
     <!-- Wraps property sources, as libraries that decrypt values do. -->

@@ -16,6 +16,7 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-consensus</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-store</artifactId></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2-mvstore</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

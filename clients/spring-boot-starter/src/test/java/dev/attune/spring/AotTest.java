@@ -2,16 +2,17 @@ package dev.attune.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.RunningProcess;
 import dev.attune.spring.aot.GeneratedApplication;
 import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(AttuneExtension.class)
 @Tag("full")
 class AotTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String CLASS_PATH =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
 
@@ -45,46 +47,35 @@ class AotTest {
         Path sources = directory.resolve("sources");
         Path resources = directory.resolve("resources");
         Path classes = Files.createDirectories(directory.resolve("classes"));
-        List<String> processing = new ArrayList<>(List.of(
-                "org.springframework.boot.SpringApplicationAotProcessor",
-                GeneratedApplication.class.getName(),
-                sources.toString(),
-                resources.toString(),
-                classes.toString(),
-                "dev.attune.test",
-                "generated"));
-        processing.addAll(ARGUMENTS);
-        Process processor = java(CLASS_PATH, processing);
-        String said = new String(processor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(processor.waitFor()).as(said).isZero();
+        ProcessLauncher.java(
+                        ProcessLauncher.FAST_START,
+                        CLASS_PATH,
+                        "org.springframework.boot.SpringApplicationAotProcessor")
+                .arguments(
+                        GeneratedApplication.class.getName(),
+                        sources.toString(),
+                        resources.toString(),
+                        classes.toString(),
+                        "dev.attune.test",
+                        "generated")
+                .arguments(ARGUMENTS)
+                .timeout(TIMEOUT)
+                .runOrFail();
         assertThat(said(resources)).as("what native images may change").contains("\"sender\"", "\"greeting\"");
         compile(sources, classes);
 
         server.put("test", "generated", "application.yaml", "greeting: hello\npool.size: 5\nmail.sender: me\n");
-        List<String> running =
-                new ArrayList<>(List.of("-Dspring.aot.enabled=true", GeneratedApplication.class.getName()));
-        running.addAll(ARGUMENTS);
-        running.add("--attune.endpoints=" + server.endpoint());
-        running.add("--attune.token=" + server.token());
-        Process application = java(classes + File.pathSeparator + resources + File.pathSeparator + CLASS_PATH, running);
-        try (BufferedReader lines = application.inputReader(StandardCharsets.UTF_8)) {
-            assertThat(next(lines)).isEqualTo("reads hello 5 me");
+        ProcessLauncher launcher = ProcessLauncher.java(
+                        List.of("-XX:TieredStopAtLevel=1", "-Dspring.aot.enabled=true"),
+                        classes + File.pathSeparator + resources + File.pathSeparator + CLASS_PATH,
+                        GeneratedApplication.class.getName())
+                .arguments(ARGUMENTS)
+                .arguments("--attune.endpoints=" + server.endpoint(), "--attune.token=" + server.token());
+        try (RunningProcess application = launcher.start()) {
+            assertThat(application.awaitValue("reads ", TIMEOUT)).isEqualTo("hello 5 me");
             server.put("test", "generated", "application.yaml", "greeting: hi\npool.size: 6\nmail.sender: you\n");
-            assertThat(next(lines)).isEqualTo("reads hi 6 you");
-        } finally {
-            application.destroy();
-            application.waitFor();
+            assertThat(application.awaitValue("reads ", TIMEOUT)).isEqualTo("hi 6 you");
         }
-    }
-
-    private static Process java(String classPath, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath));
-        command.addAll(arguments);
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
     }
 
     private static void compile(Path sources, Path classes) throws IOException {
@@ -112,14 +103,5 @@ class AotTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String next(BufferedReader lines) throws IOException {
-        StringBuilder others = new StringBuilder();
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            if (line.startsWith("reads ")) return line;
-            others.append(line).append('\n');
-        }
-        return others.toString();
     }
 }

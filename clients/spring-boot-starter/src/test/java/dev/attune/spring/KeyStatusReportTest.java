@@ -22,10 +22,6 @@ import dev.attune.spring.live.AttuneReleaseEvent;
 import dev.attune.spring.live.Live;
 import dev.attune.testkit.TestServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -343,14 +339,9 @@ class KeyStatusReportTest {
 
     /** Sends a POST request, or a GET request if the body is empty. */
     private static String call(String path, String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://" + server.endpoint() + "/api/v1/envs/test" + path))
-                .header("Authorization", "Bearer " + server.token())
-                .header("Content-Type", "application/json")
-                .method(body.isEmpty() ? "GET" : "POST", HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        return HttpClient.newHttpClient()
-                .send(request, HttpResponse.BodyHandlers.ofString())
+        return Started.rest(server)
+                .withHeader("Content-Type", "application/json")
+                .send(body.isEmpty() ? "GET" : "POST", "/api/v1/envs/test" + path, body)
                 .body();
     }
 }

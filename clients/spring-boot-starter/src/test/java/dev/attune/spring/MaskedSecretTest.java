@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.testkit.TestServer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -22,14 +18,10 @@ final class MaskedSecretTest {
     }
 
     private static String createReaderToken(TestServer server) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + server.endpoint() + "/api/v1/tokens"))
-                .header("Authorization", "Bearer " + server.token())
-                .POST(HttpRequest.BodyPublishers.ofString("{\"name\": \"shop\", \"role\": \"reader\"}"))
-                .build();
-        String body = HttpClient.newHttpClient()
-                .send(request, HttpResponse.BodyHandlers.ofString())
-                .body();
-        return body.replaceFirst("(?s).*\"(attune_[\\w-]+)\".*", "$1");
+        return Started.rest(server)
+                .json("POST", "/api/v1/tokens", "{\"name\": \"shop\", \"role\": \"reader\"}")
+                .path("token")
+                .asText();
     }
 
     @Test

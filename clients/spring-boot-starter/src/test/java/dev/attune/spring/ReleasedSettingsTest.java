@@ -12,11 +12,7 @@ import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.net.URL;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -111,18 +107,9 @@ class ReleasedSettingsTest {
                 "attune.instance.ip=10.1.2.3",
                 "attune.instance.labels.tier=web")) {
             assertThat(context.getBean(Pool.class).getSize()).isEqualTo(1);
-            HttpRequest instances = HttpRequest.newBuilder(
-                            URI.create("http://" + server.endpoint() + "/api/v1/envs/test/apps/real/instances"))
-                    .header("Authorization", "Bearer " + server.token())
-                    .build();
-            HttpClient http = HttpClient.newHttpClient();
-            until(() -> {
-                String told = http.sendAsync(instances, HttpResponse.BodyHandlers.ofString())
-                        .join()
-                        .body();
-                return Stream.of("\"i-7\"", "\"blue\"", "\"east\"", "\"10.1.2.3\"", "\"tier\":\"web\"")
-                        .allMatch(told::contains);
-            });
+            Started.awaitInstances(server, "real", json -> Stream.of(
+                            "\"i-7\"", "\"blue\"", "\"east\"", "\"10.1.2.3\"", "\"tier\":\"web\"")
+                    .allMatch(json::contains));
         }
     }
 

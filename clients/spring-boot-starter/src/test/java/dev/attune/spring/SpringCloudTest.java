@@ -5,17 +5,12 @@ import static dev.attune.model.config.KeyStatus.Effect.LIVE;
 import static dev.attune.spring.Started.app;
 import static dev.attune.spring.Started.awaitStatus;
 import static dev.attune.spring.Started.release;
-import static dev.attune.spring.Started.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.config.KeyStatus;
 import dev.attune.spring.source.AttuneConnection;
 import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -279,18 +274,8 @@ class SpringCloudTest {
 
             assertThat(valueOf(context, "greeter")).isEqualTo("hi");
             assertThat(context.getEnvironment().getProperty("gone")).isNull();
-            HttpRequest request = HttpRequest.newBuilder(
-                            URI.create("http://" + server.endpoint() + "/api/v1/envs/test/apps/bootstrapped/instances"))
-                    .header("Authorization", "Bearer " + server.token())
-                    .build();
-            HttpClient http = HttpClient.newHttpClient();
             String id = "-" + ProcessHandle.current().pid() + "\"";
-            until(() -> http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                            .join()
-                            .body()
-                            .split(id, -1)
-                            .length
-                    == 2);
+            Started.awaitInstances(server, "bootstrapped", json -> json.split(id, -1).length == 2);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.attune.spring;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.config.Config;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.spring.source.AttuneConnection;
 import dev.attune.testkit.TestServer;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -85,6 +87,19 @@ final class Started {
                         found -> found.size() == 1 && found.get(0).effect() == effect)
                 .get(0)
                 .detail();
+    }
+
+    /** Returns a client that has the administrator's token. */
+    static RestClient rest(TestServer server) {
+        return RestClient.of(server.endpoint()).withToken(server.token());
+    }
+
+    /** Waits until the server's JSON list of an application's instances meets a condition. */
+    static void awaitInstances(TestServer server, String application, Predicate<String> condition)
+            throws InterruptedException {
+        String path = "/api/v1/envs/" + ENVIRONMENT + "/apps/" + application + "/instances";
+        until(() ->
+                condition.test(rest(server).sendAsync("GET", path, "").join().body()));
     }
 
     static String copiesIn(Path directory) {

@@ -11,10 +11,6 @@ import dev.attune.spring.actuate.AttuneMetrics;
 import dev.attune.spring.source.AttuneConnection;
 import dev.attune.testkit.TestServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -117,15 +113,7 @@ class StatusTest {
             try (ConfigurableApplicationContext context =
                     app(server, "versioned", Application.class, "spring.application.version=2.1")) {
                 assertThat(context.isRunning()).isTrue();
-                HttpRequest asked = HttpRequest.newBuilder(URI.create(
-                                "http://" + server.endpoint() + "/api/v1/envs/test/apps/versioned/instances"))
-                        .header("Authorization", "Bearer " + server.token())
-                        .build();
-                HttpClient http = HttpClient.newHttpClient();
-                until(() -> http.sendAsync(asked, HttpResponse.BodyHandlers.ofString())
-                        .join()
-                        .body()
-                        .contains("\"service.version\":\"2.1\""));
+                Started.awaitInstances(server, "versioned", json -> json.contains("\"service.version\":\"2.1\""));
             }
         }
     }

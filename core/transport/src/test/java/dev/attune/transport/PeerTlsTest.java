@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.consensus.MemberId;
+import dev.attune.harness.node.ServerCertificate;
 import dev.attune.model.AttuneException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,10 +34,9 @@ final class PeerTlsTest {
 
     @Test
     void onlyTrustedCertificatesThatNameTheirMember_areLetIn() throws Exception {
-        TestCertificates certificates = new TestCertificates(directory);
-        PeerTls ofA = certificates.issue("a", "a", true);
-        PeerTls ofB = certificates.issue("b", "b", true);
-        PeerTls untrusted = certificates.issue("stranger", "b", false);
+        PeerTls ofA = issue("a", "a", true);
+        PeerTls ofB = issue("b", "b", true);
+        PeerTls untrusted = issue("stranger", "b", false);
         peers.start(A, options -> options.withTls(ofA))
                 .serve(1, (from, message) -> CompletableFuture.completedFuture(message));
 
@@ -49,10 +50,9 @@ final class PeerTlsTest {
 
     @Test
     void replacedFiles_countForNewConnections() throws Exception {
-        TestCertificates certificates = new TestCertificates(directory);
-        PeerTls ofA = certificates.issue("a", "somebody-else", true);
-        PeerTls ofB = certificates.issue("b", "b", true);
-        PeerTls renewed = certificates.issue("renewed", "a", true);
+        PeerTls ofA = issue("a", "somebody-else", true);
+        PeerTls ofB = issue("b", "b", true);
+        PeerTls renewed = issue("renewed", "a", true);
         NettyPeerTransport a = peers.start(A, options -> options.withTls(ofA));
         a.serve(1, (from, message) -> CompletableFuture.completedFuture(message));
         assertThat(reaches(peers.start(B, options -> options.withTls(ofB)))).isFalse();
@@ -66,9 +66,8 @@ final class PeerTlsTest {
 
     @Test
     void filesThatAreReplacedOneAfterTheOther_countWhenTheyFit() throws Exception {
-        TestCertificates certificates = new TestCertificates(directory);
-        PeerTls used = certificates.issue("a", "a", true);
-        PeerTls renewed = certificates.issue("renewed", "a", true);
+        PeerTls used = issue("a", "a", true);
+        PeerTls renewed = issue("renewed", "a", true);
         CertificateFiles files = new CertificateFiles(used.certificate(), used.key());
         assertThat(files.replaced()).isFalse();
 
@@ -79,6 +78,19 @@ final class PeerTlsTest {
         Files.copy(renewed.key(), used.key(), StandardCopyOption.REPLACE_EXISTING);
         assertThat(files.replaced()).isTrue();
         assertThat(files.replaced()).isFalse();
+    }
+
+    /** Creates a certificate for a member. All trusted certificates are in one CA file. */
+    private PeerTls issue(String name, String member, boolean trusted) throws Exception {
+        ServerCertificate issued = ServerCertificate.issue(directory, name, "dns:" + member);
+        Path authority = directory.resolve("authority.pem");
+        if (trusted)
+            Files.write(
+                    authority,
+                    Files.readAllBytes(issued.authority()),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        return new PeerTls(issued.authority(), issued.key(), authority);
     }
 
     private static boolean reaches(NettyPeerTransport from) throws Exception {

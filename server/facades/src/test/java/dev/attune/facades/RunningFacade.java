@@ -26,6 +26,7 @@ import dev.attune.centre.secrets.SecretKeys;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.centre.subscribe.SharedSubscriptions;
 import dev.attune.config.format.Format;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.http.Authorizer;
 import dev.attune.http.HttpListener;
 import dev.attune.http.HttpOptions;
@@ -37,10 +38,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -74,7 +72,7 @@ public final class RunningFacade implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final List<HttpListener> listeners = new ArrayList<>();
     private final Map<Integer, Integer> ports = new TreeMap<>();
-    private final HttpClient client = HttpClient.newHttpClient();
+    private final RestClient client;
     private volatile boolean leaderKnown = true;
 
     public RunningFacade(ForeignProtocol protocol, Path directory) throws IOException {
@@ -117,6 +115,7 @@ public final class RunningFacade implements AutoCloseable {
                             .orTimeout(10, TimeUnit.SECONDS)
                             .join());
         }
+        client = RestClient.ofPort(port(0)).withHttp2();
     }
 
     /** Sets whether the node reaches a majority, and so knows a leader. */
@@ -173,13 +172,9 @@ public final class RunningFacade implements AutoCloseable {
         return answer.statusCode() + " " + answer.body();
     }
 
-    /** The same call, under way. */
+    /** Sends a request to the first listener without waiting for the response. */
     public CompletableFuture<HttpResponse<String>> send(String method, String path, String body, String... headers) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port(0) + path))
-                .timeout(Duration.ofSeconds(30))
-                .method(method, HttpRequest.BodyPublishers.ofString(body));
-        if (headers.length > 0) request.headers(headers);
-        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+        return client.withHeaders(headers).sendAsync(method, path, body);
     }
 
     /** Names and values as a form. */

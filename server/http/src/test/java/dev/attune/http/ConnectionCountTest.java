@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.access.Permission;
+import dev.attune.harness.node.ServerCertificate;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,9 +132,8 @@ final class ConnectionCountTest {
 
     @Test
     void failedTlsHandshakes_giveTheirPlaceBack(@TempDir Path directory) throws Exception {
-        TestCertificate certificate = TestCertificate.issue(directory, "api");
-        int port = running.listen(
-                HttpOptions.loopback(0).withConnectionsMax(PLACES).withTls(Optional.of(certificate.files())));
+        ServerCertificate certificate = ServerCertificate.issue(directory, "api", "dns:localhost");
+        running.listenWithTls(HttpOptions.loopback(0).withConnectionsMax(PLACES), certificate);
 
         for (int i = 0; i < 3 * PLACES; i++)
             try (RunningListener.Wire wire = running.connect()) {
@@ -142,6 +141,6 @@ final class ConnectionCountTest {
                 wire.rest();
             }
 
-        assertThat(certificate.status("https://localhost:" + port + "/open")).isEqualTo(204);
+        assertThat(running.getWithTls("/open", certificate)).isEqualTo(204);
     }
 }

@@ -3,14 +3,12 @@ package dev.attune.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.access.Permission;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -98,13 +96,9 @@ final class Http2UpgradeTest {
     @Test
     void upgradeWithALargeBody_isAnswered() throws Exception {
         String text = "x".repeat(500_000);
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/echo"))
-                .timeout(Duration.ofSeconds(10))
-                .PUT(HttpRequest.BodyPublishers.ofString(text))
-                .build();
-
-        HttpResponse<String> answer = HttpClient.newHttpClient()
-                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+        HttpResponse<String> answer = RestClient.ofPort(port)
+                .withHttp2()
+                .sendAsync("PUT", "/echo", text)
                 .get(20, TimeUnit.SECONDS);
 
         assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);

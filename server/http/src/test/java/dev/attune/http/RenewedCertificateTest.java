@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Permission;
+import dev.attune.harness.node.ServerCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,18 +26,18 @@ final class RenewedCertificateTest {
     void replacedFiles_areServedToNewConnections(@TempDir Path directory) throws Exception {
         running.table.add(Route.get(
                 "/open", Permission.PUBLIC, "open", request -> Reply.empty(204).now()));
-        TestCertificate former = TestCertificate.issue(directory, "api");
-        TestCertificate renewed = TestCertificate.issue(directory, "renewed");
-        int port = running.listen(HttpOptions.loopback(0).withTls(Optional.of(former.files())));
-        String uri = "https://localhost:" + port + "/open";
-        assertThat(former.status(uri)).isEqualTo(204);
+        ServerCertificate former = ServerCertificate.issue(directory, "api", "dns:localhost");
+        ServerCertificate renewed = ServerCertificate.issue(directory, "renewed", "dns:localhost");
+        running.listenWithTls(HttpOptions.loopback(0), former);
+        assertThat(running.getWithTls("/open", former)).isEqualTo(204);
 
-        Files.copy(renewed.files().certificate(), former.files().certificate(), StandardCopyOption.REPLACE_EXISTING);
-        Files.copy(renewed.files().key(), former.files().key(), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(renewed.authority(), former.authority(), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(renewed.key(), former.key(), StandardCopyOption.REPLACE_EXISTING);
         running.listener.renewTls();
 
         // Connections go to one event loop after the other.
-        for (int i = 0; i < 8; i++) assertThat(renewed.status(uri)).isEqualTo(204);
-        assertThatThrownBy(() -> former.status(uri)).isInstanceOf(SSLException.class);
+        for (int i = 0; i < 8; i++)
+            assertThat(running.getWithTls("/open", renewed)).isEqualTo(204);
+        assertThatThrownBy(() -> running.getWithTls("/open", former)).isInstanceOf(SSLException.class);
     }
 }

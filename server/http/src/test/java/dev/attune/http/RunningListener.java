@@ -2,6 +2,8 @@ package dev.attune.http;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.harness.node.ServerCertificate;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.http.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -30,6 +32,19 @@ final class RunningListener implements AutoCloseable {
     int listen(HttpOptions options) {
         port = listener.listen(options).orTimeout(10, TimeUnit.SECONDS).join();
         return port;
+    }
+
+    void listenWithTls(HttpOptions options, ServerCertificate certificate) {
+        listen(options.withTls(Optional.of(new HttpOptions.Tls(certificate.authority(), certificate.key()))));
+    }
+
+    /** Returns the status of a GET request over a new connection that trusts only this certificate. */
+    int getWithTls(String path, ServerCertificate trusted) throws IOException, InterruptedException {
+        return RestClient.of("https://localhost:" + port)
+                .withTls(trusted.trust())
+                .withHttp2()
+                .get(path)
+                .statusCode();
     }
 
     /** A connection on which bytes are written and read as they are. */

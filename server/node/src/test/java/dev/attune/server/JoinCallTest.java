@@ -7,7 +7,7 @@ import dev.attune.centre.cluster.Member;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
 import dev.attune.ports.Ports;
-import dev.attune.server.api.RunningNode;
+import dev.attune.server.api.SharedNodeFixture;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.options.NodeOptions;
@@ -22,29 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code --join} asks of a real node, and what it says when there is none. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class JoinCallTest {
+final class JoinCallTest extends SharedNodeFixture {
     private static final MemberId JOINING = new MemberId("n2");
-
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
 
     private static NodeOptions.Joining join(int port, String token, Member self) throws IOException {
         return JoinCall.join(new ClusterApi(List.of("http://127.0.0.1:" + port), Optional.empty(), token), self, false);

@@ -2,10 +2,12 @@ package dev.attune.bench;
 
 import dev.attune.harness.process.FileTrees;
 import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.RunningProcess;
 import dev.attune.harness.rest.RestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** Compares {@code attune get}, including its launcher script, with {@code java -version}. Starts its own node. Runs in the checkout. */
@@ -60,10 +62,13 @@ public final class CliStartup {
     }
 
     private static void run(List<String> command) throws IOException, InterruptedException {
-        var builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        int exit = builder.start().waitFor();
-        if (exit != 0) throw new IOException(command + " exited with code " + exit);
+        ProcessLauncher launcher = ProcessLauncher.of(command)
+                .environment("JAVA_HOME", System.getProperty("java.home"))
+                .inheritSignals()
+                .output(Path.of("/dev/null"));
+        try (RunningProcess process = launcher.start()) {
+            int exit = process.awaitExit(Duration.ofMinutes(5));
+            if (exit != 0) throw new IOException(command + " exited with code " + exit);
+        }
     }
 }

@@ -2,11 +2,10 @@ package dev.attune.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.process.ProcessLauncher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class PortsTest {
@@ -42,17 +41,9 @@ class PortsTest {
     }
 
     @Test
-    void anotherProcess_doesNotGetAReservedPort() throws IOException {
-        Process other = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        OtherProcess.class.getName(),
-                        Integer.toString(Ports.free()))
-                .start();
-
-        assertThat(new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEqualTo("taken");
+    void anotherProcess_doesNotGetAReservedPort() throws Exception {
+        ProcessLauncher other = ProcessLauncher.java(OtherProcess.class, 32).arguments(Integer.toString(Ports.free()));
+        assertThat(other.runOrFail()).isEqualTo("taken");
     }
 
     static final class OtherProcess {

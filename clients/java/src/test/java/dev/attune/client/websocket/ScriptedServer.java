@@ -2,6 +2,7 @@ package dev.attune.client.websocket;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.attune.harness.node.ServerCertificate;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,13 +11,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 
 /** The other end of real sockets, moved step by step by a test's thread. */
 final class ScriptedServer implements AutoCloseable {
@@ -31,21 +29,7 @@ final class ScriptedServer implements AutoCloseable {
 
     /** For both ends: with a new certificate for {@code localhost} alone, and trust in nothing else. */
     static SSLContext tls(Path directory) throws IOException, InterruptedException, GeneralSecurityException {
-        Path file = directory.resolve("keys.p12");
-        char[] password = "password".toCharArray();
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", file.toString()));
-        command.addAll(
-                List.of("-genkeypair -keyalg EC -storepass password -dname CN=test -ext san=dns:localhost".split(" ")));
-        if (new ProcessBuilder(command).start().waitFor() != 0) throw new IOException("keytool failed");
-        KeyStore store = KeyStore.getInstance(file.toFile(), password);
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-        keys.init(store, password);
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
+        return ServerCertificate.issue(directory, "test", "dns:localhost").presentAndTrust();
     }
 
     int port() {

@@ -3,7 +3,7 @@ package dev.attune.storage.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.attune.storage.ChildJvm;
+import dev.attune.harness.process.ProcessLauncher;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,9 +28,10 @@ final class FileDiskTest {
     }
 
     private String anotherProcess() throws IOException, InterruptedException {
-        try (ChildJvm child = new ChildJvm(Locker.class, directory.toString())) {
-            return child.killAfter(1);
-        }
+        return ProcessLauncher.java(Locker.class, 128)
+                .arguments(directory.toString())
+                .runOrFail()
+                .strip();
     }
 
     /** The child: says whether it got the lock. */

@@ -2,9 +2,11 @@ package dev.attune.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.storage.ChildJvm;
+import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -21,15 +23,18 @@ final class LogKillTest {
 
     @Test
     @DisplayName("G5: what was synced is there after kill -9")
-    void killedWriter_leavesAllThatWasSynced() throws Exception {
+    void killedWriter_leavesAllThatWasSynced(@TempDir Path logs) throws Exception {
         long seed = Long.getLong("attune.seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 5; round++) {
             String last;
-            try (ChildJvm child = new ChildJvm(Writer.class, directory.toString())) {
-                last = child.killAfter(20 + random.nextInt(400));
+            try (RunningProcess child = ProcessLauncher.java(Writer.class, 128)
+                    .arguments(directory.toString())
+                    .errors(logs.resolve("writer.err"))
+                    .start()) {
+                last = child.killAfterLines(20 + random.nextInt(400), Duration.ofMinutes(1));
             }
-            long synced = Long.parseLong(last.substring(0, last.length() - 1));
+            long synced = Long.parseLong(last);
 
             try (var log = FileDurableLog.open(directory, OPTIONS)) {
                 var bounds = log.bounds();
@@ -64,7 +69,7 @@ final class LogKillTest {
                     next += batch.size();
                     if (next % 13 == 0 && next > 1000) log.truncate(next - 500, next - 1);
                     log.sync();
-                    System.out.println((next - 1) + ".");
+                    System.out.println(next - 1);
                 }
             }
         }

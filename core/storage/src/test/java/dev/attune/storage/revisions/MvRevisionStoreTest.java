@@ -3,14 +3,16 @@ package dev.attune.storage.revisions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.RunningProcess;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.storage.ChildJvm;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.store.RevisionStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -129,9 +131,12 @@ final class MvRevisionStoreTest {
 
     @Test
     @DisplayName("a store that was open when the machine went down is refused, and opens empty once deleted")
-    void openAtPowerLoss_isRefused() throws Exception {
-        try (ChildJvm child = new ChildJvm(Writer.class, directory.toString(), "boot-1")) {
-            child.killAfter(3);
+    void openAtPowerLoss_isRefused(@TempDir Path logs) throws Exception {
+        try (RunningProcess child = ProcessLauncher.java(Writer.class, 128)
+                .arguments(directory.toString(), "boot-1")
+                .errors(logs.resolve("writer.err"))
+                .start()) {
+            child.killAfterLines(3, Duration.ofMinutes(1));
         }
 
         assertThatThrownBy(() -> MvRevisionStore.open(directory, SMALL, "boot-2"))
@@ -147,12 +152,15 @@ final class MvRevisionStoreTest {
 
     @Test
     @DisplayName("G5: after kill -9 the store opens at a whole batch")
-    void killedWriter_leavesAWholeBatch() throws Exception {
+    void killedWriter_leavesAWholeBatch(@TempDir Path logs) throws Exception {
         Random random = new Random(Long.getLong("attune.seed", 1));
         long before = 0;
         for (int round = 0; round < 4; round++) {
-            try (ChildJvm child = new ChildJvm(Writer.class, directory.toString(), "boot")) {
-                child.killAfter(5 + random.nextInt(200));
+            try (RunningProcess child = ProcessLauncher.java(Writer.class, 128)
+                    .arguments(directory.toString(), "boot")
+                    .errors(logs.resolve("writer.err"))
+                    .start()) {
+                child.killAfterLines(5 + random.nextInt(200), Duration.ofMinutes(1));
             }
 
             try (MvRevisionStore store = MvRevisionStore.open(directory, SMALL, "boot")) {
@@ -250,7 +258,7 @@ final class MvRevisionStoreTest {
                     String text = batch + " ".repeat(200);
                     for (int sub = 0; sub < 3; sub++) store.put(batch, sub, Bytes.utf8(text));
                     store.commit();
-                    System.out.println(batch + ".");
+                    System.out.println(batch);
                 }
             }
         }

@@ -2,6 +2,8 @@ package dev.attune.storage.revisions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.ProcessResult;
 import dev.attune.model.Bytes;
 import dev.attune.model.RequestId;
 import dev.attune.model.kv.Operation;
@@ -9,8 +11,8 @@ import dev.attune.store.Command;
 import dev.attune.store.Store;
 import dev.attune.store.StoreOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,22 +24,11 @@ final class SmallHeapTest {
     @ParameterizedTest
     @ValueSource(strings = {"values", "requests"})
     void stateLargerThanTheHeap_isWrittenAndOpened(String load, @TempDir Path directory) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx40m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SmallHeapTest.class.getName(),
-                        load,
-                        directory.toString())
-                .redirectErrorStream(true)
-                .start();
-
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(process.waitFor()).as(output).isZero();
+        ProcessResult result = ProcessLauncher.java(SmallHeapTest.class, 40)
+                .arguments(load, directory.toString())
+                .timeout(Duration.ofMinutes(10))
+                .run();
+        assertThat(result.code()).as(result.text()).isZero();
     }
 
     public static void main(String[] arguments) throws IOException {

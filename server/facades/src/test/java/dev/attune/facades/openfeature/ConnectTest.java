@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.facades.RunningFacade;
 import dev.attune.facades.openfeature.wire.ResolveRequest;
 import dev.attune.facades.openfeature.wire.StringResponse;
+import dev.attune.harness.rest.RestClient;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,8 +31,6 @@ final class ConnectTest {
             """;
     private static final byte[] EMPTY_ENVELOPE = {0, 0, 0, 0, 2, '{', '}'};
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private RunningFacade server;
 
     @BeforeAll
@@ -50,13 +46,13 @@ final class ConnectTest {
 
     private HttpResponse<InputStream> post(String method, String type, byte[] body, String token, String selector)
             throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + server.port(-3) + "/flagd.evaluation.v1.Service/" + method);
-        return client.send(
-                HttpRequest.newBuilder(uri)
-                        .headers("Content-Type", type, "X-API-Key", token, "Flagd-Selector", selector)
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                        .build(),
-                HttpResponse.BodyHandlers.ofInputStream());
+        return RestClient.ofPort(server.port(-3))
+                .withHeaders("Content-Type", type, "X-API-Key", token, "Flagd-Selector", selector)
+                .send(
+                        "POST",
+                        "/flagd.evaluation.v1.Service/" + method,
+                        body,
+                        HttpResponse.BodyHandlers.ofInputStream());
     }
 
     private String call(String method, String flag, String token) throws Exception {

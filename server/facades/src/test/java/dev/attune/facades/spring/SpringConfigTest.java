@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.centre.files.Edit;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.facades.RunningFacade;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,13 +109,8 @@ final class SpringConfigTest {
         Bytes logo = Bytes.wrap(new byte[] {(byte) 0x89, 0, (byte) 0xff});
         server.release("site", "logo.png", logo);
 
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + server.port(0) + "/site/default/main/logo.png"))
-                .header("X-Config-Token", "reader")
-                .build();
-
-        assertThat(HttpClient.newHttpClient()
-                        .send(request, HttpResponse.BodyHandlers.ofByteArray())
+        RestClient reader = RestClient.ofPort(server.port(0)).withHeader("X-Config-Token", "reader");
+        assertThat(reader.get("/site/default/main/logo.png", HttpResponse.BodyHandlers.ofByteArray())
                         .body())
                 .isEqualTo(logo.unsafeArray());
     }

@@ -4,43 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.access.Permission;
-import dev.attune.http.Json;
 import dev.attune.http.Route;
-import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The API over a real node: one Raft member with its log on disk, on loopback. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ApiTest {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
+final class ApiTest extends SharedNodeFixture {
 
     @Test
     @DisplayName(
@@ -106,7 +86,7 @@ final class ApiTest {
     @Test
     void members_tellHowTheyAre() throws Exception {
         JsonNode member =
-                json(admin("GET", "/api/v1/cluster/members", "")).get("members").get(0);
+                json(call("GET", "/api/v1/cluster/members", "")).get("members").get(0);
 
         assertThat(member.get("id").asText()).isEqualTo("n1");
         assertThat(member.get("behind").asLong()).isZero();
@@ -138,8 +118,8 @@ final class ApiTest {
 
     @Test
     void putThenGet_returnsTheBytesAndTheirRevision() throws Exception {
-        HttpResponse<String> put = admin("PUT", "/api/v1/kv/app/greeting", "hello");
-        HttpResponse<String> get = admin("GET", "/api/v1/kv/app/greeting", "");
+        HttpResponse<String> put = call("PUT", "/api/v1/kv/app/greeting", "hello");
+        HttpResponse<String> get = call("GET", "/api/v1/kv/app/greeting", "");
 
         assertThat(put.statusCode()).isEqualTo(200);
         assertThat(get.body()).isEqualTo("hello");
@@ -149,16 +129,16 @@ final class ApiTest {
 
     @Test
     void putOntoAnOlderRevision_isAConflictThatSaysWhatToDo() throws Exception {
-        admin("PUT", "/api/v1/kv/cas", "one");
+        call("PUT", "/api/v1/kv/cas", "one");
 
-        HttpResponse<String> refused = admin("PUT", "/api/v1/kv/cas?prevRevision=1", "two");
+        HttpResponse<String> refused = call("PUT", "/api/v1/kv/cas?prevRevision=1", "two");
 
         JsonNode problem = json(refused);
         assertThat(refused.statusCode()).isEqualTo(409);
         assertThat(refused.headers().firstValue("Content-Type")).contains("application/problem+json");
         assertThat(problem.get("code").asText()).isEqualTo("CONFLICT");
         assertThat(problem.get("next").asText()).isNotEmpty();
-        assertThat(admin("GET", "/api/v1/kv/cas", "").body()).isEqualTo("one");
+        assertThat(call("GET", "/api/v1/kv/cas", "").body()).isEqualTo("one");
     }
 
     @Test
@@ -170,7 +150,7 @@ final class ApiTest {
         HttpResponse<String> again = node.call("PUT", "/api/v1/kv/once", node.administrator(), "x", id);
 
         assertThat(again.body()).isEqualTo(first.body());
-        assertThat(admin("GET", "/api/v1/kv/once", "").headers().firstValue("Attune-Version"))
+        assertThat(call("GET", "/api/v1/kv/once", "").headers().firstValue("Attune-Version"))
                 .contains("1");
     }
 
@@ -179,8 +159,8 @@ final class ApiTest {
         String body = "{\"compare\": [{\"key\": \"t\", \"target\": \"version\", \"expected\": 0}],"
                 + " \"then\": [{\"put\": {\"key\": \"t\", \"value\": \"new\"}}], \"else\": [{\"get\": {\"key\": \"t\"}}]}";
 
-        JsonNode first = json(admin("POST", "/api/v1/kv/txn", body));
-        JsonNode second = json(admin("POST", "/api/v1/kv/txn", body));
+        JsonNode first = json(call("POST", "/api/v1/kv/txn", body));
+        JsonNode second = json(call("POST", "/api/v1/kv/txn", body));
 
         assertThat(first.get("succeeded").asBoolean()).isTrue();
         assertThat(second.get("succeeded").asBoolean()).isFalse();
@@ -195,7 +175,7 @@ final class ApiTest {
                 "/api/v1/kv?prefix=%00",
             })
     void systemKeys_areNeverShown(String path) throws Exception {
-        HttpResponse<String> response = admin("GET", path, "");
+        HttpResponse<String> response = call("GET", path, "");
 
         if (response.statusCode() == 200)
             assertThat(json(response).get("count").asLong()).isZero();
@@ -204,14 +184,14 @@ final class ApiTest {
 
     @Test
     void anUnconstrainedRange_leavesSystemKeysOut() throws Exception {
-        admin("PUT", "/api/v1/kv/visible", "x");
+        call("PUT", "/api/v1/kv/visible", "x");
 
-        assertThat(admin("GET", "/api/v1/kv", "").body()).contains("visible").doesNotContain("token/");
+        assertThat(call("GET", "/api/v1/kv", "").body()).contains("visible").doesNotContain("token/");
     }
 
     @Test
     void bodyBeyondTheLimit_isRefusedByItsDeclaredLength() throws Exception {
-        HttpResponse<String> refused = admin("PUT", "/api/v1/kv/big", "x".repeat((1 << 20) + 1));
+        HttpResponse<String> refused = call("PUT", "/api/v1/kv/big", "x".repeat((1 << 20) + 1));
 
         assertThat(refused.statusCode()).isEqualTo(413);
     }
@@ -226,7 +206,7 @@ final class ApiTest {
                 "{\"then\": []} trailing",
             })
     void malformedJson_isRefusedWithoutEcho(String body) throws Exception {
-        HttpResponse<String> refused = admin("POST", "/api/v1/kv/txn", body);
+        HttpResponse<String> refused = call("POST", "/api/v1/kv/txn", body);
 
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(refused.body()).doesNotContain("admin").doesNotContain("not json");
@@ -269,7 +249,7 @@ final class ApiTest {
     void administratorsToken_liesInAPrivateFileAndNowhereInTheStore() throws Exception {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(node.tokenFile())))
                 .isEqualTo("rw-------");
-        assertThat(admin("GET", "/api/v1/tokens", "").body()).doesNotContain(node.administrator());
+        assertThat(call("GET", "/api/v1/tokens", "").body()).doesNotContain(node.administrator());
     }
 
     @Test
@@ -279,21 +259,16 @@ final class ApiTest {
                 .get("tokenId")
                 .asText();
 
-        assertThat(admin("DELETE", "/api/v1/tokens/" + id, "").statusCode()).isEqualTo(204);
+        assertThat(call("DELETE", "/api/v1/tokens/" + id, "").statusCode()).isEqualTo(204);
 
         assertThat(node.status("GET", "/api/v1/whoami", token)).isEqualTo(401);
     }
 
     @Test
     void lastAdministrator_cannotBeRevoked() throws Exception {
-        String id = json(admin("GET", "/api/v1/whoami", "")).get("tokenId").asText();
+        String id = json(call("GET", "/api/v1/whoami", "")).get("tokenId").asText();
 
-        assertThat(admin("DELETE", "/api/v1/tokens/" + id, "").statusCode()).isEqualTo(412);
-    }
-
-    private HttpResponse<String> admin(String method, String path, String body)
-            throws IOException, InterruptedException {
-        return node.call(method, path, node.administrator(), body);
+        assertThat(call("DELETE", "/api/v1/tokens/" + id, "").statusCode()).isEqualTo(412);
     }
 
     /** The status line of a request that no client library would send. */
@@ -305,9 +280,5 @@ final class ApiTest {
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
             return answer.lines().findFirst().orElse("");
         }
-    }
-
-    private static JsonNode json(HttpResponse<String> response) {
-        return Json.tree(Bytes.utf8(response.body()));
     }
 }

@@ -7,49 +7,32 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What waits for people, over the API of a real node. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class AttentionTest {
+final class AttentionTest extends SharedNodeFixture {
     private static final String FILES = "/apps/orders/files/";
-
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
 
     @Test
     void whatWaits_isToldOfAllEnvironmentsThatTheCallerMaySee(@TempDir Path directory) throws Exception {
-        call("PUT", "prod" + FILES + "a.yaml", "v: 1\n");
-        call("PUT", "test" + FILES + "a.yaml", "v: 1\n");
-        call("PUT", "test/settings", "{\"approvals\": 2}");
-        JsonNode change = call(
+        callEnvs("PUT", "prod" + FILES + "a.yaml", "v: 1\n");
+        callEnvs("PUT", "test" + FILES + "a.yaml", "v: 1\n");
+        callEnvs("PUT", "test/settings", "{\"approvals\": 2}");
+        JsonNode change = callEnvs(
                 "POST",
                 "test/changes",
                 "{\"edits\": [{\"application\": \"orders\", \"file\": \"a.yaml\", \"base\": 1, \"text\": \"v: 2\\n\"}]}");
         String id = change.get("id").asText();
         assertThat(waiting(node.administrator()).get("changes")).isEmpty();
-        call("POST", "test/changes/" + id + "/submit", "");
+        callEnvs("POST", "test/changes/" + id + "/submit", "");
         try (SdkFleet fleet = new SdkFleet(node, directory, "prod", 2)) {
             fleet.config(0)
                     .guard(update -> update.newValue("v").filter("7"::equals).map(value -> "not seven"));
-            call("PUT", "prod" + FILES + "a.yaml", "v: 7\n");
-            call(
+            callEnvs("PUT", "prod" + FILES + "a.yaml", "v: 7\n");
+            callEnvs(
                     "POST",
                     "prod/rollouts",
                     "{\"strategy\": \"progressive\", \"stages\": [{\"count\": 1, \"seconds\": 600}], \"files\":"
@@ -89,10 +72,8 @@ final class AttentionTest {
         return json(node.call("GET", "/api/v1/attention", token, "").body());
     }
 
-    private JsonNode call(String method, String path, String body) throws Exception {
-        var answer = node.call(method, "/api/v1/envs/" + path, node.administrator(), body);
-        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 299);
-        return json(answer.body());
+    private JsonNode callEnvs(String method, String path, String body) throws Exception {
+        return callOk(method, "/api/v1/envs/" + path, body);
     }
 
     private static JsonNode json(String body) {

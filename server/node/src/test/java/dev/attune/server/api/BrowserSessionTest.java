@@ -3,45 +3,20 @@ package dev.attune.server.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.http.Json;
-import dev.attune.model.Bytes;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Sessions of browsers over a real node. */
 @Timeout(240)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class BrowserSessionTest {
+final class BrowserSessionTest extends SharedNodeFixture {
     private static final String KEY = "/api/v1/kv/a";
-
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
 
     private CookieClient loggedIn(String token) throws Exception {
         CookieClient browser = new CookieClient(node);
         assertThat(browser.open(token, "").statusCode()).isEqualTo(201);
         return browser;
-    }
-
-    private static JsonNode json(HttpResponse<String> answer) {
-        return Json.tree(Bytes.utf8(answer.body()));
     }
 
     @Test

@@ -7,48 +7,29 @@ import dev.attune.harness.rest.RestClient;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Search, export and retention over the API of a real node. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class BulkFileApiTest {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
+final class BulkFileApiTest extends SharedNodeFixture {
 
     @Test
     void search_findsKeysValuesTagsAndOwnersWithinTheCallersRights() throws Exception {
         put("find", "orders", "app.yaml", "pool: {size: 8}\nurl: jdbc:PostgreSQL\n");
         put("find", "billing", "app.yaml", "pool: {size: 9}\n");
-        call(
+        node.call(
                 "PUT",
                 file("find", "billing", "app.yaml") + "/settings",
                 node.administrator(),
                 "{\"owner\":\"eve\",\"tags\":[\"db\"]}");
-        String token = Json.tree(Bytes.utf8(call(
+        String token = Json.tree(Bytes.utf8(node.call(
                                 "POST",
                                 "/api/v1/tokens",
                                 node.administrator(),
@@ -75,7 +56,7 @@ final class BulkFileApiTest {
         put("out", "orders", "app.yaml", "a: 1\n");
         put("out", "orders", "app.yaml", "a: 2 # ü\n");
         put("out", "billing", "app.properties", "b=1\n");
-        call("PUT", file("out", "orders", "app.yaml") + "?cluster=eu", node.administrator(), "a: eu\n");
+        node.call("PUT", file("out", "orders", "app.yaml") + "?cluster=eu", node.administrator(), "a: eu\n");
 
         assertThat(export("out"))
                 .isEqualTo(Map.of(
@@ -87,29 +68,33 @@ final class BulkFileApiTest {
     @Test
     void retention_removesOldReleasesAndNeverOneThatIsServed() throws Exception {
         for (int i = 1; i <= 8; i++) put("keep", "orders", "app.yaml", "v: " + i + "\n");
-        call("PUT", file("keep", "orders", "app.yaml") + "/gray/g", node.administrator(), "{\"text\":\"v: gray\\n\"}");
+        node.call(
+                "PUT",
+                file("keep", "orders", "app.yaml") + "/gray/g",
+                node.administrator(),
+                "{\"text\":\"v: gray\\n\"}");
         for (int i = 10; i <= 14; i++) put("keep", "orders", "app.yaml", "v: " + i + "\n");
-        call("PUT", "/api/v1/envs/keep/settings", node.administrator(), "{\"keepReleases\":2}");
+        node.call("PUT", "/api/v1/envs/keep/settings", node.administrator(), "{\"keepReleases\":2}");
 
-        JsonNode done = Json.tree(Bytes.utf8(call("POST", "/api/v1/envs/keep/retention", node.administrator(), "")
+        JsonNode done = Json.tree(Bytes.utf8(node.call("POST", "/api/v1/envs/keep/retention", node.administrator(), "")
                 .body()));
 
         assertThat(done.get("removed").asInt()).isEqualTo(11);
         JsonNode history = Json.tree(
-                Bytes.utf8(call("GET", file("keep", "orders", "app.yaml") + "/releases", node.administrator(), "")
+                Bytes.utf8(node.call("GET", file("keep", "orders", "app.yaml") + "/releases", node.administrator(), "")
                         .body()));
         assertThat(history.at("/releases/0/release").asInt()).isEqualTo(14);
         assertThat(history.at("/releases/1/release").asInt()).isEqualTo(13);
         assertThat(history.at("/releases/2/release").asInt()).isEqualTo(9);
         assertThat(history.at("/releases")).hasSize(3);
-        assertThat(call("GET", file("keep", "orders", "app.yaml"), node.administrator(), "")
+        assertThat(node.call("GET", file("keep", "orders", "app.yaml"), node.administrator(), "")
                         .body())
                 .isEqualTo("v: 14\n");
     }
 
     private JsonNode hits(String query, String token) throws Exception {
         return Json.tree(Bytes.utf8(
-                        call("GET", "/api/v1/search?" + query, token, "").body()))
+                        node.call("GET", "/api/v1/search?" + query, token, "").body()))
                 .get("hits");
     }
 
@@ -128,17 +113,12 @@ final class BulkFileApiTest {
     }
 
     private void put(String environment, String application, String name, String text) throws Exception {
-        assertThat(call("PUT", file(environment, application, name), node.administrator(), text)
+        assertThat(node.call("PUT", file(environment, application, name), node.administrator(), text)
                         .statusCode())
                 .isIn(200, 201);
     }
 
     private static String file(String environment, String application, String name) {
         return "/api/v1/envs/" + environment + "/apps/" + application + "/files/" + name;
-    }
-
-    private HttpResponse<String> call(String method, String path, String token, String body)
-            throws IOException, InterruptedException {
-        return node.call(method, path, token, body);
     }
 }

@@ -7,28 +7,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.http.Json;
-import dev.attune.model.Bytes;
-import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Changes over the API of a real node. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ChangesTest {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
+final class ChangesTest extends SharedNodeFixture {
 
     @SuppressWarnings("NullAway.Init")
     private String author;
@@ -37,15 +28,9 @@ final class ChangesTest {
     private String approver;
 
     @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
+    void start() throws Exception {
         author = node.token("publisher");
         approver = node.administrator();
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
     }
 
     @Test
@@ -60,14 +45,15 @@ final class ChangesTest {
         assertThat(json(released).get("state").asText()).isEqualTo("RELEASED");
         assertThat(read("one", "a.yaml")).isEqualTo("v: 2\n");
         assertThat(revision("one", "a.yaml")).isEqualTo(revision("one", "b.yaml"));
-        JsonNode effective = json(call("GET", "/api/v1/envs/one/apps/orders/effective", author, ""));
+        JsonNode effective = json(node.call("GET", "/api/v1/envs/one/apps/orders/effective", author, ""));
         assertThat(effective.toString()).contains("{\"key\":\"w\",\"value\":\"2\"");
 
         HttpResponse<String> undone = step("one", id, "rollback", author);
 
         assertThat(undone.statusCode()).as(undone.body()).isEqualTo(200);
         assertThat(read("one", "a.yaml")).isEqualTo("v: 1\n");
-        assertThat(call("GET", file("one", "b.yaml"), author, "").statusCode()).isEqualTo(404);
+        assertThat(node.call("GET", file("one", "b.yaml"), author, "").statusCode())
+                .isEqualTo(404);
         assertThat(step("one", id, "rollback", author).statusCode()).isEqualTo(409);
     }
 
@@ -78,15 +64,15 @@ final class ChangesTest {
         String third = created("paged", edit("c.yaml", 0, "v: 1\n"));
         step("paged", second, "submit", author);
 
-        JsonNode page = json(call("GET", "/api/v1/envs/paged/changes?state=draft&limit=1", author, ""));
+        JsonNode page = json(node.call("GET", "/api/v1/envs/paged/changes?state=draft&limit=1", author, ""));
         String next = "/api/v1/envs/paged/changes?state=DRAFT,REJECTED&before="
                 + page.get("before").asText();
-        JsonNode last = json(call("GET", next, author, ""));
+        JsonNode last = json(node.call("GET", next, author, ""));
 
         assertThat(page.findValuesAsText("id")).containsExactly(third);
         assertThat(last.findValuesAsText("id")).containsExactly(first);
         assertThat(last.get("before").isNull()).isTrue();
-        assertThat(call("GET", "/api/v1/envs/paged/changes?state=new", author, "")
+        assertThat(node.call("GET", "/api/v1/envs/paged/changes?state=new", author, "")
                         .statusCode())
                 .isEqualTo(400);
     }
@@ -97,7 +83,7 @@ final class ChangesTest {
         ObjectNode body = Json.object().put("message", "second thoughts");
         body.putArray("edits").add(edit("c.yaml", 0, "v: 3\n"));
 
-        HttpResponse<String> edited = call(
+        HttpResponse<String> edited = node.call(
                 "PUT",
                 "/api/v1/envs/edited/changes/" + id,
                 author,
@@ -107,7 +93,7 @@ final class ChangesTest {
         step("edited", id, "submit", author);
         assertThat(step("edited", id, "release", author).statusCode()).isEqualTo(200);
         assertThat(read("edited", "c.yaml")).isEqualTo("v: 3\n");
-        assertThat(call("GET", file("edited", "a.yaml"), author, "").statusCode())
+        assertThat(node.call("GET", file("edited", "a.yaml"), author, "").statusCode())
                 .isEqualTo(404);
     }
 
@@ -128,8 +114,8 @@ final class ChangesTest {
 
     @Test
     void environmentThatAsksForApproval_takesItFromSomebodyElseOnly() throws Exception {
-        call("PUT", "/api/v1/envs/strict/settings", approver, "{\"approvals\":1}");
-        assertThat(call("PUT", file("strict", "a.yaml"), author, "v: 1\n").statusCode())
+        node.call("PUT", "/api/v1/envs/strict/settings", approver, "{\"approvals\":1}");
+        assertThat(node.call("PUT", file("strict", "a.yaml"), author, "v: 1\n").statusCode())
                 .isEqualTo(412);
         String id = created("strict", edit("a.yaml", 0, "v: 1\n"));
 
@@ -145,7 +131,7 @@ final class ChangesTest {
 
     @Test
     void textThatCannotBeReleased_isRefusedWhenTheDraftIsSaved() throws Exception {
-        HttpResponse<String> refused = call(
+        HttpResponse<String> refused = node.call(
                 "POST",
                 "/api/v1/envs/bad/changes",
                 author,
@@ -169,21 +155,22 @@ final class ChangesTest {
         });
 
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> call("GET", file("later", "a.yaml"), author, "").statusCode() == 200);
+                .until(() ->
+                        node.call("GET", file("later", "a.yaml"), author, "").statusCode() == 200);
         assertThat(Instant.now()).as("not released before it was due").isAfterOrEqualTo(due.get());
-        assertThat(json(call("GET", "/api/v1/envs/later/changes/" + id, author, ""))
+        assertThat(json(node.call("GET", "/api/v1/envs/later/changes/" + id, author, ""))
                         .get("state")
                         .asText())
                 .isEqualTo("RELEASED");
     }
 
     private void put(String environment, String name, String text) throws Exception {
-        assertThat(call("PUT", file(environment, name), author, text).statusCode())
+        assertThat(node.call("PUT", file(environment, name), author, text).statusCode())
                 .isEqualTo(201);
     }
 
     private String created(String environment, ObjectNode... edits) throws Exception {
-        HttpResponse<String> made = call("POST", "/api/v1/envs/" + environment + "/changes", author, body(edits));
+        HttpResponse<String> made = node.call("POST", "/api/v1/envs/" + environment + "/changes", author, body(edits));
         assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
         return json(made).get("id").asText();
     }
@@ -204,15 +191,15 @@ final class ChangesTest {
     }
 
     private HttpResponse<String> step(String environment, String id, String step, String token) throws Exception {
-        return call("POST", "/api/v1/envs/" + environment + "/changes/" + id + "/" + step, token, "");
+        return node.call("POST", "/api/v1/envs/" + environment + "/changes/" + id + "/" + step, token, "");
     }
 
     private String read(String environment, String name) throws Exception {
-        return call("GET", file(environment, name), author, "").body();
+        return node.call("GET", file(environment, name), author, "").body();
     }
 
     private long revision(String environment, String name) throws Exception {
-        JsonNode files = json(call("GET", "/api/v1/envs/" + environment + "/apps/orders/files", author, ""));
+        JsonNode files = json(node.call("GET", "/api/v1/envs/" + environment + "/apps/orders/files", author, ""));
         for (JsonNode each : files.get("files"))
             if (each.get("file").asText().equals(name))
                 return each.get("revision").asLong();
@@ -221,14 +208,5 @@ final class ChangesTest {
 
     private static String file(String environment, String name) {
         return "/api/v1/envs/" + environment + "/apps/orders/files/" + name;
-    }
-
-    private HttpResponse<String> call(String method, String path, String token, String body)
-            throws IOException, InterruptedException {
-        return node.call(method, path, token, body);
-    }
-
-    private static JsonNode json(HttpResponse<String> response) {
-        return Json.tree(Bytes.utf8(response.body()));
     }
 }

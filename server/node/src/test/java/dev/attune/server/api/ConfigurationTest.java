@@ -3,34 +3,13 @@ package dev.attune.server.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.http.Json;
-import dev.attune.model.Bytes;
-import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Files as a configuration centre knows them, over the API of a real node. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ConfigurationTest {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
+final class ConfigurationTest extends SharedNodeFixture {
 
     @Test
     void importedFile_isLaidUnderOwnKeysAndNamedAsTheirLayer() throws Exception {
@@ -197,14 +176,5 @@ final class ConfigurationTest {
 
     private static String file(String environment, String application, String name) {
         return "/api/v1/envs/" + environment + "/apps/" + application + "/files/" + name;
-    }
-
-    private HttpResponse<String> call(String method, String path, String body)
-            throws IOException, InterruptedException {
-        return node.call(method, path, node.administrator(), body);
-    }
-
-    private static JsonNode json(HttpResponse<String> response) {
-        return Json.tree(Bytes.utf8(response.body()));
     }
 }

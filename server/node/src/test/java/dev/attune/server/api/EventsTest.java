@@ -10,38 +10,14 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The stream of notices over a real node. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class EventsTest {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
-
-    private JsonNode done(String method, String path, String body) throws Exception {
-        HttpResponse<String> answer = node.call(method, path, node.administrator(), body);
-        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 299);
-        return answer.body().isEmpty() ? Json.object() : Json.tree(Bytes.utf8(answer.body()));
-    }
+final class EventsTest extends SharedNodeFixture {
 
     private long put(String environment, String application, String text) throws Exception {
         String path = "/api/v1/envs/" + environment + "/apps/" + application + "/files/a.yaml";
@@ -73,10 +49,10 @@ final class EventsTest {
         String edits =
                 "{\"edits\":[{\"application\":\"orders\",\"file\":\"a.yaml\",\"base\":2," + "\"text\":\"v: 3\\n\"}]}";
         String change =
-                done("POST", "/api/v1/envs/one/changes", edits).get("id").asText();
-        done("POST", "/api/v1/envs/one/changes/" + change + "/submit", "");
-        done("PUT", "/api/v1/kv/raw", "1");
-        done("PUT", "/api/v1/envs/one/settings", "{\"approvals\":1}");
+                callOk("POST", "/api/v1/envs/one/changes", edits).get("id").asText();
+        callOk("POST", "/api/v1/envs/one/changes/" + change + "/submit", "");
+        callOk("PUT", "/api/v1/kv/raw", "1");
+        callOk("PUT", "/api/v1/envs/one/settings", "{\"approvals\":1}");
 
         String file = "{\"what\":\"file\",\"environment\":\"one\",\"application\":\"orders\",\"cluster\":\"default\","
                 + "\"file\":\"a.yaml\",\"release\":2}";
@@ -87,7 +63,7 @@ final class EventsTest {
     @Test
     void caller_hearsOnlyOfWhatItMaySee() throws Exception {
         long before = put("two", "orders", "v: 1\n");
-        String token = done(
+        String token = callOk(
                         "POST",
                         "/api/v1/tokens",
                         "{\"name\":\"x\",\"role\":\"scoped\",\"grants\":[{\"environment\":\"two\",\"application\":\"orders\","
@@ -98,14 +74,14 @@ final class EventsTest {
         put("three", "orders", "v: 1\n");
         String edits = "{\"edits\":[{\"application\":\"orders\",\"file\":\"a.yaml\",\"base\":1,\"text\":\"v: 3\\n\"},"
                 + "{\"application\":\"billing\",\"file\":\"a.yaml\",\"base\":1,\"text\":\"v: 3\\n\"}]}";
-        done("POST", "/api/v1/envs/two/changes", edits);
-        done(
+        callOk("POST", "/api/v1/envs/two/changes", edits);
+        callOk(
                 "POST",
                 "/api/v1/envs/two/rollouts",
                 "{\"strategy\":\"immediate\",\"files\":[{\"application\":\"billing\","
                         + "\"file\":\"b.yaml\",\"text\":\"v: 1\\n\"}]}");
         put("two", "orders", "v: 2\n");
-        done("PUT", "/api/v1/envs/two/settings", "{\"approvals\":1}");
+        callOk("PUT", "/api/v1/envs/two/settings", "{\"approvals\":1}");
 
         assertThat(notices(token, Long.toString(before), "two"))
                 .singleElement()

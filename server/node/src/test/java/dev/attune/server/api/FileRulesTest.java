@@ -3,32 +3,11 @@ package dev.attune.server.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.http.Json;
-import dev.attune.model.Bytes;
-import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Which file an instance gets, and what is refused because others would lose something. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class FileRulesTest {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
+final class FileRulesTest extends SharedNodeFixture {
 
     @Test
     void overlayOfADataCentre_standsForTheDefaultFile() throws Exception {
@@ -142,14 +121,5 @@ final class FileRulesTest {
 
     private static String file(String environment, String application, String name) {
         return "/api/v1/envs/" + environment + "/apps/" + application + "/files/" + name;
-    }
-
-    private HttpResponse<String> call(String method, String path, String body)
-            throws IOException, InterruptedException {
-        return node.call(method, path, node.administrator(), body);
-    }
-
-    private static JsonNode json(HttpResponse<String> response) {
-        return Json.tree(Bytes.utf8(response.body()));
     }
 }

@@ -18,38 +18,19 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyStatus;
-import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The SDK's typed values, vetoes and reports against a real node. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class InstancesTest {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
+final class InstancesTest extends SharedNodeFixture {
 
     /** What the tests bind. */
     record Pool(
@@ -311,11 +292,6 @@ final class InstancesTest {
     private void put(String environment, String name, String text) throws Exception {
         HttpResponse<String> done = call("PUT", "/api/v1/envs/" + environment + "/apps/orders/files/" + name, text);
         assertThat(done.statusCode()).as(done.body()).isIn(200, 201);
-    }
-
-    private HttpResponse<String> call(String method, String path, String body)
-            throws IOException, InterruptedException {
-        return node.call(method, path, node.administrator(), body);
     }
 
     @Test

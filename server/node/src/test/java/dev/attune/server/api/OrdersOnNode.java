@@ -3,37 +3,13 @@ package dev.attune.server.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.http.Json;
-import dev.attune.model.Bytes;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One real node for all tests of a class, and its administrator's calls over the application {@code orders}; each test has
  * an environment of its own.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class OrdersOnNode {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @SuppressWarnings("NullAway.Init")
-    private Path directory;
-
-    @BeforeAll
-    final void start(@TempDir Path temporary) throws Exception {
-        directory = temporary;
-        node = RunningNode.start(temporary.resolve("data"));
-    }
-
-    @AfterAll
-    final void stop() {
-        node.close();
-    }
+abstract class OrdersOnNode extends SharedNodeFixture {
 
     final SdkFleet fleet(String environment, int size) throws Exception {
         return new SdkFleet(node, directory, environment, size);
@@ -41,14 +17,6 @@ abstract class OrdersOnNode {
 
     final RunningNode node() {
         return node;
-    }
-
-    final HttpResponse<String> call(String method, String path, String body) throws Exception {
-        return node.call(method, path, node.administrator(), body);
-    }
-
-    static JsonNode json(HttpResponse<String> answer) {
-        return Json.tree(Bytes.utf8(answer.body()));
     }
 
     /** Of a file. */

@@ -4,26 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.http.Json;
-import dev.attune.model.Bytes;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every way to give instances a new value, against every rule of an environment. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ReleaseGateTest {
+final class ReleaseGateTest extends SharedNodeFixture {
     private static final String APP = "/apps/orders";
     private static final String FILE = APP + "/files/app.yaml";
     private static final String ROLLOUT = "{\"files\": [{\"application\": \"orders\", \"file\": \"app.yaml\", %s}]}";
@@ -41,22 +35,13 @@ final class ReleaseGateTest {
 
     private final AtomicInteger environments = new AtomicInteger();
 
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
     private String publisher = "";
 
     private record Call(String method, String path, String body) {}
 
     @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory);
+    void start() throws Exception {
         publisher = node.token("publisher");
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
     }
 
     @Test
@@ -65,16 +50,16 @@ final class ReleaseGateTest {
         String own = APP + "/files/own.yaml";
         String shared = "/apps/common/files/c.properties";
         String importing = "attune:\n  import: common/c.properties\n";
-        admin("PUT", env + shared, "pool.max=1\nunlisted=1");
-        admin("PUT", env + shared + "/settings", "{\"public\": true}");
-        admin("PUT", env + own, importing);
-        admin(
+        callOk("PUT", env + shared, "pool.max=1\nunlisted=1");
+        callOk("PUT", env + shared + "/settings", "{\"public\": true}");
+        callOk("PUT", env + own, importing);
+        callOk(
                 "PUT",
                 env + APP + "/files/s.json",
                 """
                 {"additionalProperties": false, "required": ["pool"],
                  "properties": {"attune": {}, "pool": {"properties": {"max": {"type": "integer", "maximum": 10}}}}}""");
-        admin("PUT", env + own + "/settings", "{\"schema\": \"s.json\"}");
+        callOk("PUT", env + own + "/settings", "{\"schema\": \"s.json\"}");
         String tooHigh = "{\"application\": \"common\", \"file\": \"c.properties\", \"text\": \"pool.max=99\"}";
         String override = "{\"application\": \"orders\", \"file\": \"own.yaml\", \"set\": {\"pool.max\": \"5\"}}";
 
@@ -85,13 +70,13 @@ final class ReleaseGateTest {
                 new Call("PUT", shared + "/gray/g", "{\"text\": \"pool.max=99\"}"),
                 new Call("POST", "/rollouts", "{\"files\": [" + tooHigh + "]}")))
             assertThat(send(env, write).body()).as("%s", write).contains("own.yaml does not match its schema");
-        admin("PUT", env + shared, "pool.max=2\nunlisted=2");
-        admin("PUT", env + own, importing + "# the required key is imported\n");
-        admin("POST", env + "/rollouts?wait=60", "{\"files\": [" + tooHigh + ", " + override + "]}");
+        callOk("PUT", env + shared, "pool.max=2\nunlisted=2");
+        callOk("PUT", env + own, importing + "# the required key is imported\n");
+        callOk("POST", env + "/rollouts?wait=60", "{\"files\": [" + tooHigh + ", " + override + "]}");
         assertThat(send(env, new Call("PUT", own, importing)).body()).contains("/pool/max", "10");
 
-        admin("PUT", env + shared, "pool.max=3");
-        admin("PUT", env + shared + "/gray/g", "{\"text\": \"pool.max=99\"}");
+        callOk("PUT", env + shared, "pool.max=3");
+        callOk("PUT", env + shared + "/gray/g", "{\"text\": \"pool.max=99\"}");
         assertThat(send(env, new Call("PUT", own, importing)).body()).contains("/pool/max", "with canary rule g");
     }
 
@@ -147,14 +132,14 @@ final class ReleaseGateTest {
         assertThat(send(env, new Call("PUT", settings, "{\"schema\": \"s.schema.json\", \"owner\": \"ada\"}"))
                         .statusCode())
                 .isEqualTo(200);
-        admin("PUT", env + settings, "{}");
+        callOk("PUT", env + settings, "{}");
     }
 
     @Test
     void removingARule_doesNotExposeALaterRuleDuringAFreeze() throws Exception {
         String env = prepare();
-        admin("PUT", env + FILE + "/gray/canary", "{\"percent\": 100}");
-        admin("PUT", env + FILE + "/gray/hidden", "{\"text\": \"size: 77\", \"position\": 1}");
+        callOk("PUT", env + FILE + "/gray/canary", "{\"percent\": 100}");
+        callOk("PUT", env + FILE + "/gray/hidden", "{\"text\": \"size: 77\", \"position\": 1}");
         impose(env, "frozen");
 
         for (Call write : List.of(
@@ -171,8 +156,8 @@ final class ReleaseGateTest {
     @Test
     void rollback_restoresADeletedFileWithoutApproval() throws Exception {
         String env = prepare();
-        admin("DELETE", env + FILE + "/gray/canary", "");
-        admin("DELETE", env + FILE, "");
+        callOk("DELETE", env + FILE + "/gray/canary", "");
+        callOk("DELETE", env + FILE, "");
         impose(env, "approved");
 
         send(env, new Call("POST", FILE + "/rollback?to=1", ""));
@@ -186,7 +171,7 @@ final class ReleaseGateTest {
         impose(env, "approved");
         String change = createChange(env);
         send(env, new Call("POST", change + "/submit", ""));
-        String reviewed = admin("GET", env + change, "").path("digest").asText();
+        String reviewed = callOk("GET", env + change, "").path("digest").asText();
 
         send(env, new Call("POST", change + "/reopen", ""));
         send(env, new Call("PUT", change, EDITS.formatted(500)));
@@ -196,10 +181,10 @@ final class ReleaseGateTest {
         assertThat(node.call("POST", approve + reviewed, node.administrator(), "")
                         .statusCode())
                 .isEqualTo(409);
-        JsonNode edited = admin("GET", env + change, "");
+        JsonNode edited = callOk("GET", env + change, "");
         assertThat(edited.path("approvers")).isEmpty();
-        admin("POST", approve + edited.path("digest").asText(), "");
-        admin("POST", env + change + "/release", "");
+        callOk("POST", approve + edited.path("digest").asText(), "");
+        callOk("POST", env + change + "/release", "");
         assertThat(value(env)).isEqualTo("500");
         assertThat(audit(env)).contains("file.change " + name(env) + "/orders/default/app.yaml release 4");
     }
@@ -209,13 +194,13 @@ final class ReleaseGateTest {
         String env = prepare();
         impose(env, "approved");
         String change = createChange(env);
-        admin("GET", env + change, "");
+        callOk("GET", env + change, "");
         send(env, new Call("PUT", change, EDITS.formatted(500)));
         send(env, new Call("POST", change + "/submit", ""));
 
         assertThat(approve(env, change)).isEqualTo(409);
         assertThat(approve(env, change)).isEqualTo(409);
-        admin("GET", env + change, "");
+        callOk("GET", env + change, "");
         assertThat(approve(env, change)).isEqualTo(200);
     }
 
@@ -234,7 +219,7 @@ final class ReleaseGateTest {
             send(env, new Call("POST", change + "/submit", ""));
             assertThat(approve(env, change)).isEqualTo(409);
         }
-        admin("GET", env + change, "");
+        callOk("GET", env + change, "");
         assertThat(approve(env, change)).isEqualTo(200);
     }
 
@@ -256,30 +241,30 @@ final class ReleaseGateTest {
         String rollout = "{\"strategy\": \"progressive\", \"stages\": [{\"count\": 1, \"seconds\": 3600}], \"files\":"
                 + " [{\"application\": \"orders\", \"file\": \"app.yaml\", \"text\": \"size: 64\"}]}";
 
-        admin("POST", env + "/rollouts", rollout);
-        admin("POST", env + "/rollouts/1/abort", "");
-        admin("GET", env + "/rollouts/1?wait=30", "");
+        callOk("POST", env + "/rollouts", rollout);
+        callOk("POST", env + "/rollouts/1/abort", "");
+        callOk("GET", env + "/rollouts/1?wait=30", "");
 
         assertThat(value(env)).isEqualTo("2");
         assertThat(timeline(env)).containsExactly("NORMAL 1", "NORMAL 2", "GRAY ", "ABORTED ");
-        assertThat(admin("GET", env + FILE + "/releases", "").findValuesAsText("outcome"))
+        assertThat(callOk("GET", env + FILE + "/releases", "").findValuesAsText("outcome"))
                 .containsExactly("aborted", "gray", "released", "released");
-        assertThat(admin("GET", env + APP + "/timeline", "").findValuesAsText("outcome"))
+        assertThat(callOk("GET", env + APP + "/timeline", "").findValuesAsText("outcome"))
                 .containsExactlyInAnyOrder("aborted", "gray", "released", "released");
         assertThat(audit(env)).contains("file.rollout " + name(env) + "/orders/default/app.yaml release 4");
 
-        admin("POST", env + FILE + "/gray/canary/promote", "");
+        callOk("POST", env + FILE + "/gray/canary/promote", "");
         assertThat(timeline(env)).containsExactly("NORMAL 1", "NORMAL 2", "ABORTED ", "NORMAL 99");
         impose(env, "approved");
         assertThat(send(env, new Call("POST", FILE + "/rollback?to=4", "")).statusCode())
                 .isEqualTo(412);
-        admin("POST", env + FILE + "/rollback?to=2", "");
-        admin("POST", env + FILE + "/rollback?to=3", "");
+        callOk("POST", env + FILE + "/rollback?to=2", "");
+        callOk("POST", env + FILE + "/rollback?to=3", "");
         assertThat(value(env)).isEqualTo("99");
     }
 
     private List<String> timeline(String env) throws Exception {
-        return admin("GET", env + APP + "/tune/timeline?file=app.yaml&key=size", "")
+        return callOk("GET", env + APP + "/tune/timeline?file=app.yaml&key=size", "")
                 .path("entries")
                 .valueStream()
                 .map(each ->
@@ -288,7 +273,7 @@ final class ReleaseGateTest {
     }
 
     private List<String> audit(String env) throws Exception {
-        return admin("GET", "/api/v1/audit?target=" + name(env) + "/orders", "")
+        return callOk("GET", "/api/v1/audit?target=" + name(env) + "/orders", "")
                 .path("records")
                 .valueStream()
                 .map(each ->
@@ -302,28 +287,28 @@ final class ReleaseGateTest {
 
     private String prepare() throws Exception {
         String env = "/api/v1/envs/e" + environments.incrementAndGet();
-        admin("PUT", env + FILE, "size: 1\n");
-        admin("PUT", env + FILE, "size: 2\n");
-        admin("PUT", env + FILE + "/gray/canary", "{\"text\": \"size: 99\", \"percent\": 0}");
+        callOk("PUT", env + FILE, "size: 1\n");
+        callOk("PUT", env + FILE, "size: 2\n");
+        callOk("PUT", env + FILE + "/gray/canary", "{\"text\": \"size: 99\", \"percent\": 0}");
         return env;
     }
 
     private void impose(String env, String rule) throws Exception {
         switch (rule) {
-            case "approved" -> admin("PUT", env + "/settings", "{\"approvals\": 1}");
+            case "approved" -> callOk("PUT", env + "/settings", "{\"approvals\": 1}");
             case "frozen" -> {
                 var freeze = Map.of("from", "2020-01-01T00:00:00Z", "to", "2999-01-01T00:00:00Z");
-                admin(
+                callOk(
                         "PUT",
                         env + "/settings",
                         Json.write(Map.of("freezes", List.of(freeze))).toUtf8());
             }
             case "schema" -> {
-                admin("PUT", env + APP + "/files/s.schema.json", "{\"properties\": {\"size\": {\"maximum\": 10}}}");
-                admin("PUT", env + FILE + "/settings", "{\"schema\": \"s.schema.json\"}");
+                callOk("PUT", env + APP + "/files/s.schema.json", "{\"properties\": {\"size\": {\"maximum\": 10}}}");
+                callOk("PUT", env + FILE + "/settings", "{\"schema\": \"s.schema.json\"}");
             }
             default ->
-                admin(
+                callOk(
                         "PUT",
                         env + APP + "/files/careful.policy",
                         "kind: RolloutPolicy\nmetadata: {name: careful, app: orders}\nspec: {match: {keys: [size]}, stages: [1, 100%]}\n");
@@ -335,12 +320,12 @@ final class ReleaseGateTest {
         String env = prepare();
         String shared = "/apps/shared/files/common.properties";
         String user = APP + "/files/user.properties";
-        admin("PUT", env + shared, "size=1\n");
-        admin("PUT", env + shared + "/settings", "{\"public\": true}");
-        admin("PUT", env + user, "attune.import=shared/common.properties\n");
-        admin("PUT", env + APP + "/files/derived.properties", "size=${base}\n");
-        admin("PUT", env + APP + "/files/base.properties", "base=1\n");
-        admin("PUT", env + shared + "/settings", "{}");
+        callOk("PUT", env + shared, "size=1\n");
+        callOk("PUT", env + shared + "/settings", "{\"public\": true}");
+        callOk("PUT", env + user, "attune.import=shared/common.properties\n");
+        callOk("PUT", env + APP + "/files/derived.properties", "size=${base}\n");
+        callOk("PUT", env + APP + "/files/base.properties", "base=1\n");
+        callOk("PUT", env + shared + "/settings", "{}");
         impose(env, "policy");
 
         for (Call write : List.of(
@@ -353,27 +338,17 @@ final class ReleaseGateTest {
                 new Call("DELETE", APP + "/files/base.properties", "")))
             assertThat(send(env, write).body()).as("%s", write).contains("rollout policy careful");
 
-        admin("PUT", env + FILE + "?cluster=east", "size: 2\nother: 99\n");
-        admin("PUT", env + shared, "size=1\nother=99\n");
+        callOk("PUT", env + FILE + "?cluster=east", "size: 2\nother: 99\n");
+        callOk("PUT", env + shared, "size=1\nother=99\n");
     }
 
     private String value(String env) throws Exception {
-        return admin("GET", env + APP + "/effective?instance=i1", "")
+        return callOk("GET", env + APP + "/effective?instance=i1", "")
                 .findValue("value")
                 .asText();
     }
 
     private HttpResponse<String> send(String env, Call call) throws Exception {
         return node.call(call.method, env + call.path, publisher, call.body);
-    }
-
-    private JsonNode admin(String method, String path, String body) throws Exception {
-        HttpResponse<String> response = node.call(method, path, node.administrator(), body);
-        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isLessThan(300);
-        return json(response);
-    }
-
-    private static JsonNode json(HttpResponse<String> response) {
-        return Json.tree(Bytes.utf8(response.body().isEmpty() ? "{}" : response.body()));
     }
 }

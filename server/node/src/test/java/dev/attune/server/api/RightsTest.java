@@ -5,42 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
-import dev.attune.http.Json;
 import dev.attune.http.Route;
-import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Scoped tokens and groups over the API of a real node. */
 @Timeout(240)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class RightsTest {
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
+final class RightsTest extends SharedNodeFixture {
 
     @Test
     @DisplayName("every route × a token for each verb, for none, and for another environment")
@@ -95,102 +75,110 @@ final class RightsTest {
 
     @Test
     void scopedToken_worksInsideItsPatternsAndSeesNothingElse() throws Exception {
-        admin("PUT", file("prod", "orders", "app.yaml"), "v: 1\n");
-        admin("PUT", file("prod", "orders", "db.yaml"), "v: 1\n");
-        admin("PUT", file("prod", "billing", "app.yaml"), "v: 1\n");
-        admin("PUT", file("test", "orders", "app.yaml"), "v: 1\n");
+        call("PUT", file("prod", "orders", "app.yaml"), "v: 1\n");
+        call("PUT", file("prod", "orders", "db.yaml"), "v: 1\n");
+        call("PUT", file("prod", "billing", "app.yaml"), "v: 1\n");
+        call("PUT", file("test", "orders", "app.yaml"), "v: 1\n");
         String token = token("{\"name\":\"dev\",\"role\":\"scoped\",\"grants\":[{\"environment\":\"prod\","
                 + "\"application\":\"ord*\",\"file\":\"app.*\",\"verbs\":[\"edit\",\"release\"]}]}");
 
-        assertThat(call("PUT", file("prod", "orders", "app.yaml"), token, "v: 2\n")
+        assertThat(node.call("PUT", file("prod", "orders", "app.yaml"), token, "v: 2\n")
                         .statusCode())
                 .isEqualTo(201);
-        assertThat(call("PUT", file("prod", "orders", "db.yaml"), token, "v: 2\n")
+        assertThat(node.call("PUT", file("prod", "orders", "db.yaml"), token, "v: 2\n")
                         .statusCode())
                 .isEqualTo(404);
-        assertThat(call("GET", file("prod", "billing", "app.yaml"), token, "").statusCode())
+        assertThat(node.call("GET", file("prod", "billing", "app.yaml"), token, "")
+                        .statusCode())
                 .isEqualTo(404);
-        assertThat(call("GET", file("test", "orders", "app.yaml"), token, "").body())
-                .isEqualTo(call("GET", file("nowhere", "orders", "app.yaml"), token, "")
+        assertThat(node.call("GET", file("test", "orders", "app.yaml"), token, "")
+                        .body())
+                .isEqualTo(node.call("GET", file("nowhere", "orders", "app.yaml"), token, "")
                         .body());
-        assertThat(call("POST", file("prod", "orders", "app.yaml") + "/rollback?to=1", token, "")
+        assertThat(node.call("POST", file("prod", "orders", "app.yaml") + "/rollback?to=1", token, "")
                         .statusCode())
                 .isEqualTo(403);
-        assertThat(json(call("GET", "/api/v1/envs", token, ""))
+        assertThat(json(node.call("GET", "/api/v1/envs", token, ""))
                         .get("environments")
                         .toString())
                 .isEqualTo("[\"prod\"]");
-        assertThat(json(call("GET", "/api/v1/envs/prod/apps", token, ""))
+        assertThat(json(node.call("GET", "/api/v1/envs/prod/apps", token, ""))
                         .get("applications")
                         .toString())
                 .isEqualTo("[\"orders\"]");
-        assertThat(call("GET", "/api/v1/envs/prod/apps/orders/files", token, "").body())
+        assertThat(node.call("GET", "/api/v1/envs/prod/apps/orders/files", token, "")
+                        .body())
                 .contains("app.yaml")
                 .doesNotContain("db.yaml");
-        assertThat(call("GET", "/api/v1/envs/prod/apps/orders/effective", token, "")
+        assertThat(node.call("GET", "/api/v1/envs/prod/apps/orders/effective", token, "")
                         .body())
                 .doesNotContain("db.yaml");
-        assertThat(call("GET", "/api/v1/kv", token, "").statusCode()).isEqualTo(403);
+        assertThat(node.call("GET", "/api/v1/kv", token, "").statusCode()).isEqualTo(403);
     }
 
     @Test
     void changeWithOneFileOutsideTheScope_looksAbsent() throws Exception {
         String edits = "{\"edits\":[{\"application\":\"a\",\"file\":\"x.yaml\",\"text\":\"v: 1\\n\"},"
                 + "{\"application\":\"b\",\"file\":\"x.yaml\",\"text\":\"v: 1\\n\"}]}";
-        String id = json(admin("POST", "/api/v1/envs/mixed/changes", edits))
+        String id = json(call("POST", "/api/v1/envs/mixed/changes", edits))
                 .get("id")
                 .asText();
         String token = scoped("a-only", "mixed", "a", "admin");
 
-        assertThat(call("GET", "/api/v1/envs/mixed/changes/" + id, token, "").statusCode())
-                .isEqualTo(404);
-        assertThat(call("POST", "/api/v1/envs/mixed/changes/" + id + "/submit", token, "")
+        assertThat(node.call("GET", "/api/v1/envs/mixed/changes/" + id, token, "")
                         .statusCode())
                 .isEqualTo(404);
-        assertThat(call("GET", "/api/v1/envs/mixed/changes", token, "").body()).doesNotContain(id);
-        assertThat(call("POST", "/api/v1/envs/mixed/changes", token, edits).statusCode())
+        assertThat(node.call("POST", "/api/v1/envs/mixed/changes/" + id + "/submit", token, "")
+                        .statusCode())
+                .isEqualTo(404);
+        assertThat(node.call("GET", "/api/v1/envs/mixed/changes", token, "").body())
+                .doesNotContain(id);
+        assertThat(node.call("POST", "/api/v1/envs/mixed/changes", token, edits).statusCode())
                 .isEqualTo(404);
     }
 
     @Test
     void group_givesItsTokensWhatItHoldsNow() throws Exception {
-        admin("PUT", file("team", "orders", "app.yaml"), "v: 1\n");
+        call("PUT", file("team", "orders", "app.yaml"), "v: 1\n");
         String token = token("{\"name\":\"member\",\"role\":\"scoped\",\"validSeconds\":900,\"groups\":[\"team-a\"]}");
-        assertThat(call("GET", file("team", "orders", "app.yaml"), token, "").statusCode())
+        assertThat(node.call("GET", file("team", "orders", "app.yaml"), token, "")
+                        .statusCode())
                 .isEqualTo(404);
 
-        admin("PUT", "/api/v1/groups/team-a", "{\"grants\":[{\"environment\":\"team\",\"verbs\":[\"read\"]}]}");
-        assertThat(call("GET", file("team", "orders", "app.yaml"), token, "").statusCode())
+        call("PUT", "/api/v1/groups/team-a", "{\"grants\":[{\"environment\":\"team\",\"verbs\":[\"read\"]}]}");
+        assertThat(node.call("GET", file("team", "orders", "app.yaml"), token, "")
+                        .statusCode())
                 .isEqualTo(200);
-        JsonNode self = json(call("GET", "/api/v1/whoami", token, ""));
+        JsonNode self = json(node.call("GET", "/api/v1/whoami", token, ""));
         assertThat(self.get("grants").toString())
                 .isEqualTo("[{\"environment\":\"team\",\"application\":\"*\",\"file\":\"*\",\"verbs\":[\"read\"]}]");
         assertThat(java.time.Instant.parse(self.get("expires").asText()))
                 .isBetween(java.time.Instant.now(), java.time.Instant.now().plusSeconds(900));
-        admin("DELETE", "/api/v1/groups/team-a", "");
+        call("DELETE", "/api/v1/groups/team-a", "");
 
-        assertThat(call("GET", file("team", "orders", "app.yaml"), token, "").statusCode())
+        assertThat(node.call("GET", file("team", "orders", "app.yaml"), token, "")
+                        .statusCode())
                 .isEqualTo(404);
     }
 
     @Test
     @DisplayName("W10: a changed group cuts the streams of its tokens, and nothing of later comes")
     void changedGroup_cutsTheStreamsOfItsTokensAtOnce() throws Exception {
-        admin("PUT", file("cut", "orders", "app.yaml"), "v: 1\n");
-        admin("PUT", "/api/v1/groups/readers", "{\"grants\":[{\"environment\":\"cut\",\"verbs\":[\"read\"]}]}");
+        call("PUT", file("cut", "orders", "app.yaml"), "v: 1\n");
+        call("PUT", "/api/v1/groups/readers", "{\"grants\":[{\"environment\":\"cut\",\"verbs\":[\"read\"]}]}");
         String member = token("{\"name\":\"member\",\"role\":\"scoped\",\"groups\":[\"readers\"]}");
         String other = scoped("other", "cut", "*", "read");
         try (java.io.InputStream cut = node.stream("/api/v1/envs/cut/apps/orders/subscribe", member);
                 java.io.InputStream kept = node.stream("/api/v1/envs/cut/apps/orders/subscribe", other)) {
             // The same grants again change nothing and cut nobody.
-            admin("PUT", "/api/v1/groups/readers", "{\"grants\":[{\"environment\":\"cut\",\"verbs\":[\"read\"]}]}");
-            admin("PUT", file("cut", "orders", "app.yaml"), "v: 2\n");
+            call("PUT", "/api/v1/groups/readers", "{\"grants\":[{\"environment\":\"cut\",\"verbs\":[\"read\"]}]}");
+            call("PUT", file("cut", "orders", "app.yaml"), "v: 2\n");
             assertThat(untilSeen(cut, "\"v\":\"2\"")).isTrue();
-            admin(
+            call(
                     "PUT",
                     "/api/v1/groups/readers",
                     "{\"grants\":[{\"environment\":\"elsewhere\",\"verbs\":[\"read\"]}]}");
-            admin("PUT", file("cut", "orders", "app.yaml"), "v: 3\n");
+            call("PUT", file("cut", "orders", "app.yaml"), "v: 3\n");
             String seen = new String(cut.readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
 
             assertThat(seen).doesNotContain("\"v\":\"3\"");
@@ -212,19 +200,19 @@ final class RightsTest {
 
     @Test
     void everyMutation_leavesOneRecordInAChainThatVerifies() throws Exception {
-        admin("PUT", file("audited", "orders", "app.yaml"), "v: 1\n");
-        admin("PUT", file("audited", "orders", "app.yaml") + "?message=because", "v: 2\n");
-        admin("PUT", file("audited", "orders", "app.yaml"), "v: [\n");
-        admin("DELETE", file("audited", "orders", "app.yaml"), "");
+        call("PUT", file("audited", "orders", "app.yaml"), "v: 1\n");
+        call("PUT", file("audited", "orders", "app.yaml") + "?message=because", "v: 2\n");
+        call("PUT", file("audited", "orders", "app.yaml"), "v: [\n");
+        call("DELETE", file("audited", "orders", "app.yaml"), "");
 
-        JsonNode records = json(admin("GET", "/api/v1/audit?limit=500", "")).get("records");
+        JsonNode records = json(call("GET", "/api/v1/audit?limit=500", "")).get("records");
         Set<String> mine = java.util.stream.StreamSupport.stream(records.spliterator(), false)
                 .filter(each -> each.get("target").asText().startsWith("audited/"))
                 .map(each ->
                         each.get("action").asText() + " " + each.get("detail").asText())
                 .collect(Collectors.toCollection(java.util.TreeSet::new));
         assertThat(mine).containsExactly("file.delete ", "file.publish ", "file.publish because");
-        JsonNode verdict = json(admin("GET", "/api/v1/audit/verify", ""));
+        JsonNode verdict = json(call("GET", "/api/v1/audit/verify", ""));
         assertThat(verdict.get("intact").asBoolean()).as(verdict.toString()).isTrue();
         assertThat(verdict.get("records").asLong()).isGreaterThanOrEqualTo(3);
     }
@@ -235,24 +223,10 @@ final class RightsTest {
     }
 
     private String token(String body) throws Exception {
-        return json(admin("POST", "/api/v1/tokens", body)).get("token").asText();
+        return json(call("POST", "/api/v1/tokens", body)).get("token").asText();
     }
 
     private static String file(String environment, String application, String name) {
         return "/api/v1/envs/" + environment + "/apps/" + application + "/files/" + name;
-    }
-
-    private HttpResponse<String> admin(String method, String path, String body)
-            throws IOException, InterruptedException {
-        return call(method, path, node.administrator(), body);
-    }
-
-    private HttpResponse<String> call(String method, String path, String token, String body)
-            throws IOException, InterruptedException {
-        return node.call(method, path, token, body);
-    }
-
-    private static JsonNode json(HttpResponse<String> response) {
-        return Json.tree(Bytes.utf8(response.body()));
     }
 }

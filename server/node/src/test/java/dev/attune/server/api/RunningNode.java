@@ -1,20 +1,20 @@
 package dev.attune.server.api;
 
 import dev.attune.consensus.MemberId;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.http.Json;
 import dev.attune.http.Route;
+import dev.attune.model.Bytes;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.options.NodeOptions;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -25,11 +25,12 @@ public final class RunningNode implements AutoCloseable {
     private static final Map<List<String>, ResponseValidator> VALIDATORS = new ConcurrentHashMap<>();
 
     private final AttuneNode node;
-    private final HttpClient client = HttpClient.newHttpClient();
+    private final RestClient client;
     private final String administrator;
 
     private RunningNode(AttuneNode node, String administrator) {
         this.node = node;
+        this.client = RestClient.ofPort(node.apiPort()).withHttp2();
         this.administrator = administrator;
     }
 
@@ -60,14 +61,14 @@ public final class RunningNode implements AutoCloseable {
         return node.routes();
     }
 
-    public java.util.Set<String> guestCalls() {
+    public Set<String> guestCalls() {
         return node.guestCalls();
     }
 
     public String token(String role) throws IOException, InterruptedException {
         String body = "{\"name\": \"" + role + "\", \"role\": \"" + role + "\"}";
         HttpResponse<String> made = call("POST", "/api/v1/tokens", administrator, body);
-        return Json.tree(dev.attune.model.Bytes.utf8(made.body())).get("token").asText();
+        return Json.tree(Bytes.utf8(made.body())).get("token").asText();
     }
 
     ResponseValidator validator() {
@@ -78,38 +79,25 @@ public final class RunningNode implements AutoCloseable {
     /** Sends a request and checks the response against the OpenAPI document. An empty token sends none. */
     public HttpResponse<String> call(String method, String path, String token, String body, String... headers)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.apiPort() + path))
-                .timeout(Duration.ofSeconds(30))
-                .method(
-                        method,
-                        body.isEmpty()
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(body));
-        if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
-        if (headers.length > 0) request.headers(headers);
-        HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> response =
+                client.withToken(token).withHeaders(headers).send(method, path, body);
         validator().validate(response);
         return response;
     }
 
     /** The status alone, without waiting for the body, which may be a stream that never ends. */
     int status(String method, String path, String token) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.apiPort() + path))
-                .timeout(Duration.ofSeconds(30))
-                .method(method, HttpRequest.BodyPublishers.noBody());
-        if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
-        HttpResponse<java.io.InputStream> response =
-                client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response =
+                client.withToken(token).send(method, path, new byte[0], HttpResponse.BodyHandlers.ofInputStream());
         response.body().close();
         return response.statusCode();
     }
 
     /** The body of a GET as it arrives; an empty token sends none. */
-    java.io.InputStream stream(String path, String token, String... headers) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.apiPort() + path));
-        if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
-        if (headers.length > 0) request.headers(headers);
-        return client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream())
+    InputStream stream(String path, String token, String... headers) throws IOException, InterruptedException {
+        return client.withToken(token)
+                .withHeaders(headers)
+                .get(path, HttpResponse.BodyHandlers.ofInputStream())
                 .body();
     }
 

@@ -17,38 +17,26 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The daily work with secrets, on a new node that has created its own key. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class SecretHandlingTest {
+final class SecretHandlingTest extends SharedNodeFixture {
     private static final String ENVS = "/api/v1/envs/";
     private static final String YAML = "password: \"{secret}hunter2\"\nuser: shop\n";
     private static final String MASK = "••••••";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
     private Path keyFile = Path.of("");
+
     private String reader = "";
 
     @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory);
-        keyFile = directory.resolve("secret-keys");
+    void start() throws Exception {
+        keyFile = directory.resolve("data/secret-keys");
         reader = node.token("reader");
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
     }
 
     @Test
@@ -146,12 +134,12 @@ final class SecretHandlingTest {
             String[] names = each.getKey().split("/", -1);
             var edit = Map.of("application", names[2], "file", "copy.yaml", "text", each.getValue());
             for (HttpResponse<String> refused : List.of(
-                    call("PUT", file, each.getValue()),
-                    call(
+                    callEnvs("PUT", file, each.getValue()),
+                    callEnvs(
                             "POST",
                             names[0] + "/changes",
                             Json.write(Map.of("edits", List.of(edit))).toUtf8()),
-                    call(
+                    callEnvs(
                             "POST",
                             names[0] + "/rollouts",
                             Json.write(Map.of("files", List.of(edit))).toUtf8()))) {
@@ -172,15 +160,15 @@ final class SecretHandlingTest {
         String change = "purge/changes/" + json(created).path("id").asText();
         ok("POST", change + "/submit", "");
         ok("POST", change + "/release", "");
-        assertThat(call("DELETE", file + "/releases/1", "").statusCode()).isEqualTo(412);
+        assertThat(callEnvs("DELETE", file + "/releases/1", "").statusCode()).isEqualTo(412);
         ok("PUT", file, YAML);
 
         ok("DELETE", file + "/releases/1", "");
 
-        assertThat(call("GET", file + "?release=1", "").statusCode()).isEqualTo(404);
+        assertThat(callEnvs("GET", file + "?release=1", "").statusCode()).isEqualTo(404);
         for (String path : List.of(change, file + "/releases", "purge/apps/a/timeline"))
             assertThat(ok("GET", path, "")).doesNotContain("hunter2");
-        assertThat(call("GET", file + "/diff", "").body()).doesNotContain("hunter2");
+        assertThat(callEnvs("GET", file + "/diff", "").body()).doesNotContain("hunter2");
     }
 
     @Test
@@ -266,12 +254,12 @@ final class SecretHandlingTest {
                 .hasToString("[3]");
     }
 
-    private HttpResponse<String> call(String method, String path, String body) throws Exception {
+    private HttpResponse<String> callEnvs(String method, String path, String body) throws Exception {
         return node.call(method, ENVS + path, node.administrator(), body);
     }
 
     private String ok(String method, String path, String body) throws Exception {
-        HttpResponse<String> response = call(method, path, body);
+        HttpResponse<String> response = callEnvs(method, path, body);
         assertThat(response.statusCode()).as("%s: %s", path, response.body()).isLessThan(300);
         return response.body();
     }

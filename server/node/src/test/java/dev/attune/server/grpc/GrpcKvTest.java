@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
-import dev.attune.server.api.RunningNode;
+import dev.attune.server.api.SharedNodeFixture;
 import dev.attune.v1.CompactRequest;
 import dev.attune.v1.CompactResponse;
 import dev.attune.v1.Compare;
@@ -43,7 +43,6 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,12 +52,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code attune.v1.Kv} as gRPC's own Java client sees it, over a real node. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class GrpcKvTest {
+final class GrpcKvTest extends SharedNodeFixture {
     /** What each method demands, written by hand; one without a line fails the build. */
     private static final Map<String, String> NEEDS = Map.of(
             "Range", "reader",
@@ -72,21 +68,16 @@ final class GrpcKvTest {
             "Compact", "admin");
 
     @SuppressWarnings("NullAway.Init")
-    private RunningNode node;
-
-    @SuppressWarnings("NullAway.Init")
     private KvClientStub client;
 
     @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        node = RunningNode.start(directory.resolve("data"));
+    void start() throws Exception {
         client = new KvClientStub(node.port());
     }
 
     @AfterAll
     void stop() {
         client.close();
-        node.close();
     }
 
     private static ByteString bytes(String text) {

@@ -9,6 +9,7 @@ import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.centre.subscribe.Follower;
 import dev.attune.centre.subscribe.SharedSubscriptions;
 import dev.attune.centre.subscribe.SseRoutes;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.http.Authorizer;
 import dev.attune.http.HttpListener;
 import dev.attune.http.HttpOptions;
@@ -21,7 +22,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -48,8 +48,8 @@ final class FileHttpTest {
     private final Vertx vertx = Vertx.vertx();
     private final StoreKeyspace keyspace = new StoreKeyspace();
     private final ExecutorService workers = Executors.newFixedThreadPool(2);
-    private final HttpClient client = HttpClient.newHttpClient();
-    private String base = "";
+    private RestClient anonymous;
+    private RestClient client;
 
     @BeforeEach
     void listen() {
@@ -64,7 +64,8 @@ final class FileHttpTest {
         int port = new HttpListener(vertx, table, authorizer, new LiveStreams())
                 .listen(HttpOptions.loopback(0))
                 .join();
-        base = "http://127.0.0.1:" + port;
+        anonymous = RestClient.ofPort(port).withHttp2();
+        client = anonymous.withToken("publisher");
     }
 
     @AfterEach
@@ -76,45 +77,39 @@ final class FileHttpTest {
 
     @Test
     void file_isPutReadListedComparedRolledBackAndDeleted() throws Exception {
-        HttpResponse<String> first = send(call("PUT", FILE + "?message=first", "a: 1\nb: 1\n"));
+        HttpResponse<String> first = client.send("PUT", FILE + "?message=first", "a: 1\nb: 1\n");
         assertThat(first.statusCode()).isEqualTo(201);
         assertThat(json(first).path("release").asInt()).isEqualTo(1);
         assertThat(json(first).path("author").asText()).isEqualTo("ada");
         assertThat(first.headers().firstValue("ETag")).contains("\"1\"");
-        assertThat(send(call("PUT", FILE, "a: 1\nb: 1\n")).statusCode()).isEqualTo(200);
-        assertThat(send(call("PUT", FILE, "a: 2\nb: 1\n")).statusCode()).isEqualTo(201);
+        assertThat(client.send("PUT", FILE, "a: 1\nb: 1\n").statusCode()).isEqualTo(200);
+        assertThat(client.send("PUT", FILE, "a: 2\nb: 1\n").statusCode()).isEqualTo(201);
 
-        HttpResponse<String> text = send(call("GET", FILE, ""));
+        HttpResponse<String> text = client.get(FILE);
         assertThat(text.body()).isEqualTo("a: 2\nb: 1\n");
         assertThat(text.headers().firstValue("Attune-Release")).contains("2");
-        assertThat(send(call("GET", FILE + "?release=1", "")).body()).isEqualTo("a: 1\nb: 1\n");
-        JsonNode view =
-                json(send(authorised(FILE).header("Accept", "application/json").GET()));
+        assertThat(client.get(FILE + "?release=1").body()).isEqualTo("a: 1\nb: 1\n");
+        JsonNode view = json(client.withHeader("Accept", "application/json").get(FILE));
         assertThat(view.path("keys").path("a").asText()).isEqualTo("2");
-        JsonNode brief = json(send(authorised(FILE + "?brief=true")
-                .header("Accept", "application/json")
-                .GET()));
+        JsonNode brief = json(client.withHeader("Accept", "application/json").get(FILE + "?brief=true"));
         assertThat(brief.path("release").asInt()).isEqualTo(2);
         assertThat(brief.fieldNames()).toIterable().doesNotContain("text", "keys");
 
-        JsonNode diff = json(send(call("GET", FILE + "/diff?from=1&to=2", "")));
+        JsonNode diff = json(client.get(FILE + "/diff?from=1&to=2"));
         assertThat(diff.path("keys").toString()).isEqualTo("[{\"key\":\"a\",\"before\":\"1\",\"after\":\"2\"}]");
         assertThat(diff.path("lines")).hasSize(3);
-        JsonNode list = json(send(call("GET", "/api/v1/envs/prod/apps/orders/files", "")));
+        JsonNode list = json(client.get("/api/v1/envs/prod/apps/orders/files"));
         assertThat(list.path("files").path(0).path("release").asInt()).isEqualTo(2);
 
-        JsonNode back = json(send(call("POST", FILE + "/rollback?to=1", "")));
+        JsonNode back = json(client.send("POST", FILE + "/rollback?to=1", ""));
         assertThat(back.path("kind").asText()).isEqualTo("ROLLBACK");
-        JsonNode history = json(send(call("GET", FILE + "/releases", "")));
+        JsonNode history = json(client.get(FILE + "/releases"));
         assertThat(history.path("releases")).hasSize(3);
-        assertThat(send(call("DELETE", FILE, "")).statusCode()).isEqualTo(204);
-        assertThat(send(call("GET", FILE, "")).statusCode()).isEqualTo(404);
-        assertThat(json(send(call("GET", "/api/v1/envs", "")))
-                        .path("environments")
-                        .path(0)
-                        .asText())
+        assertThat(client.send("DELETE", FILE, "").statusCode()).isEqualTo(204);
+        assertThat(client.get(FILE).statusCode()).isEqualTo(404);
+        assertThat(json(client.get("/api/v1/envs")).path("environments").path(0).asText())
                 .isEqualTo("prod");
-        assertThat(json(send(call("GET", "/api/v1/envs/prod/apps", "")))
+        assertThat(json(client.get("/api/v1/envs/prod/apps"))
                         .path("applications")
                         .path(0)
                         .asText())
@@ -122,8 +117,7 @@ final class FileHttpTest {
     }
 
     private int put(String text, String condition, String value) throws Exception {
-        return send(authorised(FILE).header(condition, value).PUT(HttpRequest.BodyPublishers.ofString(text)))
-                .statusCode();
+        return client.withHeader(condition, value).send("PUT", FILE, text).statusCode();
     }
 
     @Test
@@ -138,25 +132,25 @@ final class FileHttpTest {
         assertThat(put("a: 4\n", "If-Match", "W/\"3\"")).as("a weak tag").isEqualTo(412);
         assertThat(put("a: 4\n", "If-None-Match", "\"3\"")).isEqualTo(412);
         assertThat(put("a: 4\n", "If-Match", "three")).isEqualTo(400);
-        assertThat(send(call("GET", FILE, "")).body()).isEqualTo("a: 3\n");
+        assertThat(client.get(FILE).body()).isEqualTo("a: 3\n");
     }
 
     @Test
     void oneLineSentAsAForm_isReleased_withAWarning() throws Exception {
-        HttpResponse<String> oneLine = send(form(FILE, "pool.size: 12"));
+        HttpResponse<String> oneLine = putForm(FILE, "pool.size: 12");
 
         assertThat(oneLine.statusCode()).isEqualTo(201);
         assertThat(json(oneLine).path("warning").asText()).contains("--data-binary");
-        assertThat(send(call("GET", FILE, "")).body()).isEqualTo("pool.size: 12");
-        assertThat(json(send(form(FILE, "a: 1\nb: 2\n"))).has("warning")).isFalse();
-        assertThat(json(send(form(FILE + "/keys/a", "2"))).has("warning")).isFalse();
-        assertThat(json(send(form(FILE + "/keys/a", "-----BEGIN KEY-----abc"))).has("warning"))
+        assertThat(client.get(FILE).body()).isEqualTo("pool.size: 12");
+        assertThat(json(putForm(FILE, "a: 1\nb: 2\n")).has("warning")).isFalse();
+        assertThat(json(putForm(FILE + "/keys/a", "2")).has("warning")).isFalse();
+        assertThat(json(putForm(FILE + "/keys/a", "-----BEGIN KEY-----abc")).has("warning"))
                 .isTrue();
     }
 
     @Test
     void oversizedUploadOnASlowLine_getsItsRefusalOverHttp2() throws Exception {
-        assertThat(send(authorised(FILE)).version()).isEqualTo(HttpClient.Version.HTTP_2);
+        assertThat(client.get(FILE).version()).isEqualTo(HttpClient.Version.HTTP_2);
         int parts = 20;
         byte[] part = new byte[FileService.TEXT_BYTES_MAX / 8];
         Iterable<byte[]> slowly = () -> Stream.generate(() -> {
@@ -168,61 +162,57 @@ final class FileHttpTest {
         var body = HttpRequest.BodyPublishers.fromPublisher(
                 HttpRequest.BodyPublishers.ofByteArrays(slowly), (long) parts * part.length);
 
-        assertThat(send(authorised(FILE).PUT(body)).statusCode()).isEqualTo(413);
+        assertThat(client.send("PUT", FILE, body, HttpResponse.BodyHandlers.ofString())
+                        .statusCode())
+                .isEqualTo(413);
     }
 
-    private HttpRequest.Builder form(String path, String body) {
-        return authorised(path)
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .PUT(HttpRequest.BodyPublishers.ofString(body));
+    private HttpResponse<String> putForm(String path, String body) throws Exception {
+        return client.withHeader("Content-Type", "application/x-www-form-urlencoded")
+                .send("PUT", path, body);
     }
 
     @Test
     void whatIsWrong_isRefusedWithAProblem() throws Exception {
-        send(call("PUT", FILE, "a: 1\n"));
+        client.send("PUT", FILE, "a: 1\n");
 
-        HttpResponse<String> invalid = send(call("PUT", FILE, "a: 1\na: 2\n"));
+        HttpResponse<String> invalid = client.send("PUT", FILE, "a: 1\na: 2\n");
         assertThat(invalid.statusCode()).isEqualTo(400);
         assertThat(json(invalid).path("detail").asText()).startsWith("line 2, column 1");
-        HttpResponse<String> stale =
-                send(authorised(FILE).header("If-Match", "\"7\"").PUT(HttpRequest.BodyPublishers.ofString("a: 3\n")));
+        HttpResponse<String> stale = client.withHeader("If-Match", "\"7\"").send("PUT", FILE, "a: 3\n");
         assertThat(stale.statusCode()).isEqualTo(409);
         assertThat(json(stale).path("code").asText()).isEqualTo("CONFLICT");
-        assertThat(send(call("PUT", FILE, "#".repeat(FileService.TEXT_BYTES_MAX + 1)))
+        assertThat(client.send("PUT", FILE, "#".repeat(FileService.TEXT_BYTES_MAX + 1))
                         .statusCode())
                 .isEqualTo(413);
-        assertThat(send(call("GET", FILE + "?release=9", "")).statusCode()).isEqualTo(404);
-        assertThat(send(call("GET", "/api/v1/envs/prod/apps/or%20ders/files/a", ""))
-                        .statusCode())
+        assertThat(client.get(FILE + "?release=9").statusCode()).isEqualTo(404);
+        assertThat(client.get("/api/v1/envs/prod/apps/or%20ders/files/a").statusCode())
                 .isEqualTo(400);
-        assertThat(send(HttpRequest.newBuilder(URI.create(base + FILE)).GET()).statusCode())
-                .isEqualTo(401);
-        HttpRequest.Builder reader = HttpRequest.newBuilder(URI.create(base + FILE))
-                .header("Authorization", "Bearer reader")
-                .PUT(HttpRequest.BodyPublishers.ofString("a: 3\n"));
-        assertThat(send(reader).statusCode()).isEqualTo(403);
+        assertThat(anonymous.get(FILE).statusCode()).isEqualTo(401);
+        assertThat(anonymous.withToken("reader").send("PUT", FILE, "a: 3\n").statusCode())
+                .isEqualTo(403);
     }
 
     @Test
     void eventStream_startsCompleteTellsChangesAndResumesById() throws Exception {
-        send(call("PUT", FILE, "a: 1\n"));
+        client.send("PUT", FILE, "a: 1\n");
         String id;
-        try (Events events = open(authorised(SUBSCRIBE))) {
+        try (Events events = subscribe(client)) {
             Event first = events.next();
             assertThat(first.name).isEqualTo("config");
             assertThat(first.data.path("complete").asBoolean()).isTrue();
             assertThat(first.data.path("files").path(0).path("keys").path("a").asText())
                     .isEqualTo("1");
-            send(call("PUT", FILE, "a: 2\n"));
+            client.send("PUT", FILE, "a: 2\n");
             Event second = events.next();
             assertThat(second.name).isEqualTo("change");
             assertThat(second.data.path("files").path(0).path("text").asText()).isEqualTo("a: 2\n");
             id = second.id;
             assertThat(second.data.path("revision").asText()).isEqualTo(id);
         }
-        send(call("PUT", "/api/v1/envs/prod/apps/orders/files/other", "x=1\n"));
+        client.send("PUT", "/api/v1/envs/prod/apps/orders/files/other", "x=1\n");
 
-        try (Events events = open(authorised(SUBSCRIBE).header("Last-Event-ID", id))) {
+        try (Events events = subscribe(client.withHeader("Last-Event-ID", id))) {
             Event resumed = events.next();
             assertThat(resumed.name).isEqualTo("change");
             assertThat(resumed.data.path("files")).hasSize(1);
@@ -230,22 +220,9 @@ final class FileHttpTest {
         }
     }
 
-    private HttpRequest.Builder authorised(String path) {
-        return HttpRequest.newBuilder(URI.create(base + path))
-                .timeout(Duration.ofSeconds(30))
-                .header("Authorization", "Bearer publisher");
-    }
-
-    private HttpRequest.Builder call(String method, String path, String body) {
-        return authorised(path).method(method, HttpRequest.BodyPublishers.ofString(body));
-    }
-
-    private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    }
-
-    private Events open(HttpRequest.Builder request) throws Exception {
-        return new Events(client.send(request.GET().build(), HttpResponse.BodyHandlers.ofInputStream())
+    private static Events subscribe(RestClient subscriber) throws Exception {
+        return new Events(subscriber
+                .get(SUBSCRIBE, HttpResponse.BodyHandlers.ofInputStream())
                 .body());
     }
 

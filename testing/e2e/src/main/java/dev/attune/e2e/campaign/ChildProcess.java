@@ -1,51 +1,48 @@
 package dev.attune.e2e.campaign;
 
+import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.RunningProcess;
 import dev.attune.harness.process.SystemCommands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
- * A campaign runs in a process within this one, so that whatever ends either of them ends all that it started. The inner
- * one notices the end of the outer one by its input.
+ * Runs a chaos test in a child process. If either process exits, everything that the test started is killed. The child
+ * detects the exit of its parent by the end of its standard input.
  */
 final class ChildProcess {
     private static final int INTERRUPTED = 130;
-    private static final long END_SECONDS = 20;
 
     private ChildProcess() {}
 
     /**
-     * Runs the inner process and gives its exit code.
+     * Runs the inner process and returns its exit code.
      *
-     * @param leftovers a directory that does not outlive it
+     * @param leftovers a directory to delete when the process has exited
      */
     static int run(List<String> command, Path leftovers) throws IOException, InterruptedException {
-        Process inner = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        RunningProcess inner =
+                ProcessLauncher.of(command).inheritOutput().inheritSignals().start();
         Thread interrupted = new Thread(() -> end(inner, leftovers), "end");
         Runtime.getRuntime().addShutdownHook(interrupted);
-        int code = inner.waitFor();
+        int code = inner.awaitExit(Duration.ofDays(365));
         try {
             Runtime.getRuntime().removeShutdownHook(interrupted);
         } catch (IllegalStateException e) {
-            // The end has begun, and does the same.
+            // The JVM is shutting down, so the hook cleans up.
             return INTERRUPTED;
         }
         end(inner, leftovers);
         return code;
     }
 
-    private static void end(Process inner, Path leftovers) {
+    private static void end(RunningProcess inner, Path leftovers) {
         try {
-            inner.getOutputStream().close();
-            if (!inner.waitFor(END_SECONDS, TimeUnit.SECONDS))
-                inner.destroyForcibly().waitFor();
+            inner.kill();
             SystemCommands.run("rm", "-rf", leftovers.toString());
         } catch (IOException e) {
             System.err.println("campaign: " + leftovers + " is left: " + e.getMessage());

@@ -36,6 +36,7 @@ class ModulesTest {
             entry("consensus.paxos", Set.of("model", "consensus", "storage", "transport")),
             entry("access", Set.of("model")),
             entry("api", Set.of()),
+            entry("harness", Set.of()),
             entry("http", Set.of("model", "api", "access")),
             entry("config", Set.of("model")),
             entry("rollout", Set.of("model")),
@@ -105,6 +106,7 @@ class ModulesTest {
             "facades",
             "simulator",
             "spring",
+            "harness",
             "cli");
 
     @ArchTest

@@ -62,14 +62,9 @@ class StyleTest {
             .resideInAnyPackage("javax.script..", "javax.naming..", "javax.tools..");
 
     @ArchTest
-    static final ArchRule only_tools_start_processes = noClasses()
+    static final ArchRule only_the_cli_and_the_harness_start_processes = noClasses()
             .that()
-            .resideOutsideOfPackages(
-                    "dev.attune.cli..",
-                    "dev.attune.harness..",
-                    "dev.attune.e2e..",
-                    "dev.attune.bench..",
-                    "dev.attune.example..")
+            .resideOutsideOfPackages("dev.attune.cli..", "dev.attune.harness..")
             .should()
             .dependOnClassesThat()
             .areAssignableTo(ProcessBuilder.class);

@@ -1,6 +1,7 @@
 package dev.attune.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.ServerCluster;
@@ -9,8 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
@@ -74,17 +73,11 @@ class FullDiskIT {
     }
 
     /** Writes until the answer is as wanted. */
-    private static void awaitStatus(ServerProcess server, String token, int wanted) throws Exception {
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        int last = 0;
-        while (System.nanoTime() < until) {
-            assertThat(server.isAlive())
-                    .as("the process goes on; see " + server.log())
-                    .isTrue();
-            last = server.send("PUT", "/api/v1/kv/later", token).statusCode();
-            if (last == wanted) return;
-            Thread.sleep(50);
-        }
-        throw new TimeoutException("status " + last + " (expected: " + wanted + " within a minute)");
+    private static void awaitStatus(ServerProcess server, String token, int wanted) {
+        await().atMost(Duration.ofMinutes(1))
+                .failFast("the node has exited; see " + server.log(), () -> !server.isAlive())
+                .untilAsserted(() -> assertThat(
+                                server.send("PUT", "/api/v1/kv/later", token).statusCode())
+                        .isEqualTo(wanted));
     }
 }

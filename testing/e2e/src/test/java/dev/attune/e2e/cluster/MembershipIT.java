@@ -1,6 +1,7 @@
 package dev.attune.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.attune.client.AttuneClient;
@@ -96,9 +97,9 @@ class MembershipIT {
             cluster.awaitReady();
             put(client, "c", "with five again");
         }
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-        while (cluster.states().stream().distinct().count() > 1 && System.nanoTime() < until) Thread.sleep(50);
-        assertThat(cluster.states().stream().distinct()).hasSize(1);
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(
+                        () -> assertThat(cluster.states().stream().distinct()).hasSize(1));
     }
 
     @Test
@@ -147,18 +148,8 @@ class MembershipIT {
                 .build();
     }
 
-    /** Writes until it is acknowledged: while a leader is replaced a call may end before it begins. */
-    private static void put(AttuneClient client, String key, String value) throws Exception {
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-        while (true) {
-            try {
-                var unused = client.kv().put(Bytes.utf8(key), Bytes.utf8(value)).get(20, TimeUnit.SECONDS);
-                return;
-            } catch (java.util.concurrent.ExecutionException e) {
-                if (System.nanoTime() > until) throw e;
-                Thread.sleep(50);
-            }
-        }
+    private static void put(AttuneClient client, String key, String value) {
+        FailoverRetry.write(Duration.ofMinutes(2), () -> client.kv().put(Bytes.utf8(key), Bytes.utf8(value)));
     }
 
     private String members() throws Exception {

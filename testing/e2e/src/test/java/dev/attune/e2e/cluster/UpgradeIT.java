@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -123,9 +122,8 @@ class UpgradeIT {
     }
 
     private static void publish(AttuneClient client, int limit) throws Exception {
-        Writer.surely(() -> client.files()
-                .publish(FILE, Bytes.utf8("limit=" + limit + "\n"), "")
-                .get(20, TimeUnit.SECONDS));
+        FailoverRetry.write(
+                Duration.ofSeconds(40), () -> client.files().publish(FILE, Bytes.utf8("limit=" + limit + "\n"), ""));
     }
 
     /** Waits until all nodes are at one revision with one state. */
@@ -155,7 +153,8 @@ class UpgradeIT {
                     Bytes key = key(written.get());
                     turn.acquire();
                     try {
-                        surely(() -> client.kv().put(key, key).get(20, TimeUnit.SECONDS));
+                        FailoverRetry.write(
+                                Duration.ofSeconds(40), () -> client.kv().put(key, key));
                     } finally {
                         turn.release();
                     }
@@ -167,24 +166,6 @@ class UpgradeIT {
             } catch (Exception e) {
                 throw new IllegalStateException("write " + written.get(), e);
             }
-        }
-
-        /** Does it again while a leader is replaced. */
-        static void surely(Call call) throws Exception {
-            long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
-            while (true) {
-                try {
-                    call.run();
-                    return;
-                } catch (ExecutionException e) {
-                    if (System.nanoTime() > until) throw e;
-                    Thread.sleep(50);
-                }
-            }
-        }
-
-        interface Call {
-            Object run() throws Exception;
         }
 
         void whilePaused(Runnable check) throws InterruptedException {

@@ -1,6 +1,7 @@
 package dev.attune.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.harness.node.ServerCluster;
@@ -11,7 +12,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -81,17 +81,8 @@ class WitnessIT {
                 .build();
     }
 
-    private static void put(AttuneClient client, int number) throws Exception {
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-        while (true) {
-            try {
-                var unused = client.kv().put(key(number), value(number)).get(20, TimeUnit.SECONDS);
-                return;
-            } catch (ExecutionException e) {
-                if (System.nanoTime() > until) throw e;
-                Thread.sleep(50);
-            }
-        }
+    private static void put(AttuneClient client, int number) {
+        FailoverRetry.write(Duration.ofMinutes(2), () -> client.kv().put(key(number), value(number)));
     }
 
     private static boolean present(AttuneClient client, int number) throws Exception {
@@ -112,10 +103,10 @@ class WitnessIT {
         return Bytes.wrap(bytes);
     }
 
-    private static void awaitSmall(ServerProcess witness, long most) throws Exception {
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-        while (bytes(witness) > most && System.nanoTime() < until) Thread.sleep(200);
-        assertThat(bytes(witness)).as("bytes on the witness's disk").isLessThanOrEqualTo(most);
+    private static void awaitSmall(ServerProcess witness, long most) {
+        await("bytes on the witness's disk")
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(bytes(witness)).isLessThanOrEqualTo(most));
     }
 
     private static long bytes(ServerProcess server) {

@@ -10,11 +10,10 @@ import dev.attune.harness.node.ServerCertificate;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.process.ProcessResult;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,25 +112,16 @@ final class TlsIT {
     @Test
     @DisplayName("HTTP/2 is agreed on by ALPN; plain text to the port is not answered; another name is refused")
     void listener_speaksHttp2ByAlpnAndNothingInClear() throws Exception {
-        HttpClient client =
-                HttpClient.newBuilder().sslContext(certificate.trust()).build();
-        HttpResponse<String> answer = client.send(
-                HttpRequest.newBuilder(URI.create(address() + "/healthz")).build(),
-                HttpResponse.BodyHandlers.ofString());
+        RestClient client =
+                RestClient.of(address()).withTls(certificate.trust()).withHttp2();
+        HttpResponse<String> answer = client.get("/healthz");
         assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
 
-        URI plain = URI.create(address().replace("https:", "http:") + "/healthz");
-        assertThatThrownBy(() -> client.send(
-                        HttpRequest.newBuilder(plain)
-                                .timeout(Duration.ofSeconds(20))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString()))
-                .isInstanceOf(IOException.class);
+        RestClient plain = client.at(address().replace("https:", "http:")).withTimeout(Duration.ofSeconds(20));
+        assertThatThrownBy(() -> plain.get("/healthz")).isInstanceOf(IOException.class);
 
-        URI otherName = URI.create(address().replace("127.0.0.1", "localhost") + "/healthz");
-        assertThatThrownBy(() ->
-                        client.send(HttpRequest.newBuilder(otherName).build(), HttpResponse.BodyHandlers.ofString()))
-                .isInstanceOf(IOException.class);
+        RestClient otherName = client.at(address().replace("127.0.0.1", "localhost"));
+        assertThatThrownBy(() -> otherName.get("/healthz")).isInstanceOf(IOException.class);
     }
 
     @Test

@@ -13,13 +13,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Finds and searches the project's Java source files. */
-final class SourceTree {
+public final class SourceTree {
     private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", "node_modules", ".git");
 
     private SourceTree() {}
 
     /** Returns the files of a source set ({@code main} or {@code test}) below these project directories. */
-    static List<Path> find(String sourceSet, String... directories) throws IOException {
+    public static List<Path> find(String sourceSet, String... directories) throws IOException {
         String marker = "/src/" + sourceSet + "/java/";
         List<Path> sources = new ArrayList<>();
         var visitor = new SimpleFileVisitor<Path>() {
@@ -50,7 +50,7 @@ final class SourceTree {
     }
 
     /** Returns the fully qualified name of the class in a source file. */
-    static String className(Path source) {
+    public static String className(Path source) {
         return source.toString().replace('/', '.').replaceAll(".*\\.src\\.\\w+\\.java\\.|\\.java$", "");
     }
 

@@ -1,9 +1,6 @@
 package dev.attune.e2e.shop;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import dev.attune.harness.rest.RestClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +16,6 @@ final class ShopLoad implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .executor(Runnable::run)
-            .build();
     private final Map<Integer, String> settings = new ConcurrentHashMap<>();
     private final List<Integer> ports;
     private final Thread sender;
@@ -90,16 +83,14 @@ final class ShopLoad implements AutoCloseable {
 
     private void send(Period current, int instance, double seconds, long dueNanos) {
         int port = ports.get(instance);
-        URI address = URI.create("http://127.0.0.1:" + port + "/order?seconds=" + seconds + "&recommenderDown="
-                + (recommenderDown && instance == 0));
-        http.sendAsync(HttpRequest.newBuilder(address).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString())
-                .whenComplete((response, failure) -> {
-                    current.ended.incrementAndGet();
-                    settings.put(port, failure == null ? response.body() : "");
-                    double delay = (System.nanoTime() - dueNanos) / 1e9 - seconds;
-                    if (failure == null && response.statusCode() == 200 && delay <= DELAY_SECONDS_MAX)
-                        current.good.incrementAndGet();
-                });
+        String path = "/order?seconds=" + seconds + "&recommenderDown=" + (recommenderDown && instance == 0);
+        RestClient.ofPort(port).withTimeout(TIMEOUT).sendAsync("GET", path, "").whenComplete((response, failure) -> {
+            current.ended.incrementAndGet();
+            settings.put(port, failure == null ? response.body() : "");
+            double delay = (System.nanoTime() - dueNanos) / 1e9 - seconds;
+            if (failure == null && response.statusCode() == 200 && delay <= DELAY_SECONDS_MAX)
+                current.good.incrementAndGet();
+        });
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Recorded clients and watchers on one cluster, from {@link #start} to {@link #finish}. Several clients share one SDK
@@ -118,8 +119,11 @@ public final class RecordedLoad implements AutoCloseable {
         if (failures.get() > 0) throw new IllegalStateException(failures + " recorded clients died");
         List<LogEntry> log = export();
         long head = log.isEmpty() ? 0 : log.get(log.size() - 1).revision();
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (behind(log) && System.nanoTime() < until) Thread.sleep(20);
+        try {
+            await().dontCatchUncaughtExceptions().atMost(Duration.ofMinutes(1)).until(() -> !behind(log));
+        } catch (ConditionTimeoutException e) {
+            // The history checker reports which events a watch has missed.
+        }
         for (Watch watch : open) watch.close();
         List<WatcherHistory> histories =
                 watches.stream().map(RecordedWatch::history).toList();

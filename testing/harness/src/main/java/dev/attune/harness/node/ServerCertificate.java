@@ -9,9 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -21,10 +22,12 @@ public final class ServerCertificate {
 
     private final Path certificate;
     private final Path key;
+    private final KeyStore keys;
 
-    private ServerCertificate(Path certificate, Path key) {
+    private ServerCertificate(Path certificate, Path key, KeyStore keys) {
         this.certificate = certificate;
         this.key = key;
+        this.keys = keys;
     }
 
     /**
@@ -69,7 +72,7 @@ public final class ServerCertificate {
         Files.writeString(
                 key,
                 pem("PRIVATE KEY", keys.getKey("server", PASSWORD.toCharArray()).getEncoded()));
-        return new ServerCertificate(certificate, key);
+        return new ServerCertificate(certificate, key, keys);
     }
 
     /** Returns the CA certificate for clients, which is the certificate itself. */
@@ -77,17 +80,32 @@ public final class ServerCertificate {
         return certificate;
     }
 
+    /** Returns the PEM file of the private key. */
+    public Path key() {
+        return key;
+    }
+
     /** Returns a TLS context that trusts only this certificate. */
     public SSLContext trust() {
-        try (InputStream in = Files.newInputStream(certificate)) {
+        return createContext(new KeyManager[0]);
+    }
+
+    /** Returns a TLS context for both ends of a connection. It presents this certificate and trusts no other. */
+    public SSLContext presentAndTrust() throws GeneralSecurityException {
+        KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
+        factory.init(keys, PASSWORD.toCharArray());
+        return createContext(factory.getKeyManagers());
+    }
+
+    private SSLContext createContext(KeyManager[] identity) {
+        try {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            trusted.setCertificateEntry(
-                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            trusted.setCertificateEntry("ca", keys.getCertificate("server"));
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, factory.getTrustManagers(), null);
+            context.init(identity, factory.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot load " + certificate, e);

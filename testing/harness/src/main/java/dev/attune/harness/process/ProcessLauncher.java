@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts a program or a JVM as a child process. Not thread-safe.
  *
- * <p>Output always goes to a file, so a process never blocks on a full pipe and its reader never blocks on a process that
+ * <p>By default, output goes to a file, so a process never blocks on a full pipe and its reader never blocks on a process that
  * hangs. The child gets default signal handling, even if this JVM runs under {@code nohup}. Children that are still
  * running when this JVM exits are killed.
  */
@@ -29,6 +29,8 @@ public final class ProcessLauncher {
     private final List<String> command;
     private final Map<String, String> environment = new HashMap<>();
     private boolean inheritEnvironment = true;
+    private boolean inheritOutput;
+    private boolean inheritSignals;
     private @Nullable Path directory;
     private @Nullable Path output;
     private @Nullable Path errors;
@@ -118,6 +120,18 @@ public final class ProcessLauncher {
         return this;
     }
 
+    /** Sends the output and the standard error to those of this JVM. The caller cannot read them. */
+    public ProcessLauncher inheritOutput() {
+        inheritOutput = true;
+        return this;
+    }
+
+    /** Keeps the signal handling of this JVM. Use it to measure startup time, because resetting the signals runs another program. */
+    public ProcessLauncher inheritSignals() {
+        inheritSignals = true;
+        return this;
+    }
+
     /** Sets the standard input for {@link #run}. The default is empty. */
     public ProcessLauncher input(String text) {
         input = text;
@@ -160,12 +174,13 @@ public final class ProcessLauncher {
     }
 
     private RunningProcess start(Redirect in, Path out, Path err) throws IOException {
-        List<String> words = new ArrayList<>(DEFAULT_SIGNALS);
+        List<String> words = new ArrayList<>(inheritSignals ? List.of() : DEFAULT_SIGNALS);
         words.addAll(command);
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectInput(in)
                 .redirectOutput(Redirect.appendTo(out.toFile()))
                 .redirectError(Redirect.appendTo(err.toFile()));
+        if (inheritOutput) builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
         if (directory != null) builder.directory(directory.toFile());
         if (!inheritEnvironment) builder.environment().keySet().retainAll(List.of("PATH"));
         builder.environment().putAll(environment);

@@ -163,6 +163,15 @@ public final class RunningProcess implements AutoCloseable {
         OPEN.remove(this);
     }
 
+    /** Waits for more lines of output, kills the process, and returns the last complete line that it printed. */
+    public String killAfterLines(int count, Duration timeout) throws IOException, InterruptedException {
+        String last = "";
+        for (int i = 0; i < count; i++) last = nextLine(timeout);
+        kill();
+        for (Optional<String> line = output.pollLine(); line.isPresent(); line = output.pollLine()) last = line.get();
+        return last;
+    }
+
     /** Returns the last lines of the output and of the standard error, for the message of a failure. */
     public String lastLines() {
         try {

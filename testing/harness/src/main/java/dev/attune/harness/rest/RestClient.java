@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
@@ -15,12 +16,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 
-/** Sends HTTP/1.1 requests to one server and waits for the responses. Immutable. */
+/** Sends requests to one server, by default over HTTP/1.1. Immutable. */
 public final class RestClient {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final HttpClient SHARED = newHttpClient().build();
+    private static final HttpClient SHARED =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final HttpClient http;
     private final String address;
@@ -39,6 +42,11 @@ public final class RestClient {
         return new RestClient(SHARED, address, Map.of(), Duration.ofMinutes(1));
     }
 
+    /** Returns a client for a port of the loopback interface. */
+    public static RestClient ofPort(int port) {
+        return of("127.0.0.1:" + port);
+    }
+
     /** Returns a copy for another server. */
     public RestClient at(String otherAddress) {
         return new RestClient(http, otherAddress, headers, timeout);
@@ -51,8 +59,13 @@ public final class RestClient {
 
     /** Returns a copy that sends a header. */
     public RestClient withHeader(String name, String value) {
+        return withHeaders(name, value);
+    }
+
+    /** Returns a copy that sends headers, given as alternating names and values. */
+    public RestClient withHeaders(String... namesAndValues) {
         Map<String, String> all = new HashMap<>(headers);
-        all.put(name, value);
+        for (int i = 0; i < namesAndValues.length; i += 2) all.put(namesAndValues[i], namesAndValues[i + 1]);
         return new RestClient(http, address, all, timeout);
     }
 
@@ -61,14 +74,29 @@ public final class RestClient {
         return new RestClient(http, address, headers, limit);
     }
 
-    /** Returns a copy that verifies servers with a TLS context. */
+    /** Returns a copy that verifies servers with a TLS context. The copy opens its own connections. */
     public RestClient withTls(SSLContext context) {
-        return new RestClient(newHttpClient().sslContext(context).build(), address, headers, timeout);
+        return withOwnConnections(http.version(), context);
+    }
+
+    /** Returns a copy that uses HTTP/2 if the server supports it. The copy opens its own connections. */
+    public RestClient withHttp2() {
+        return withOwnConnections(HttpClient.Version.HTTP_2, http.sslContext());
     }
 
     /** Returns the server's URL. */
     public String address() {
         return address;
+    }
+
+    /** Sends a GET request and returns the response, whatever its status. */
+    public HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return get(path, BodyHandlers.ofString());
+    }
+
+    /** Sends a GET request and reads the response with a handler. */
+    public <T> HttpResponse<T> get(String path, BodyHandler<T> handler) throws IOException, InterruptedException {
+        return send("GET", path, BodyPublishers.noBody(), handler);
     }
 
     /** Sends a request and returns the response, whatever its status. */
@@ -79,11 +107,19 @@ public final class RestClient {
     /** Sends a request and reads the response with a handler, for instance as bytes or as a stream of lines. */
     public <T> HttpResponse<T> send(String method, String path, byte[] body, BodyHandler<T> handler)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
-                .timeout(timeout)
-                .method(method, body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
-        headers.forEach(request::header);
-        return http.send(request.build(), handler);
+        return send(method, path, toPublisher(body), handler);
+    }
+
+    /** Sends a request whose body comes from a publisher, for instance in several parts. */
+    public <T> HttpResponse<T> send(String method, String path, BodyPublisher body, BodyHandler<T> handler)
+            throws IOException, InterruptedException {
+        return http.send(buildRequest(method, path, body), handler);
+    }
+
+    /** Sends a request without waiting for the response. */
+    public CompletableFuture<HttpResponse<String>> sendAsync(String method, String path, String body) {
+        HttpRequest request = buildRequest(method, path, toPublisher(body.getBytes(StandardCharsets.UTF_8)));
+        return http.sendAsync(request, BodyHandlers.ofString());
     }
 
     /** Sends a request and returns the body of the response. Throws unless the status is 2xx. */
@@ -121,7 +157,21 @@ public final class RestClient {
         return sum;
     }
 
-    private static HttpClient.Builder newHttpClient() {
-        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    private RestClient withOwnConnections(HttpClient.Version version, SSLContext context) {
+        HttpClient own =
+                HttpClient.newBuilder().version(version).sslContext(context).build();
+        return new RestClient(own, address, headers, timeout);
+    }
+
+    private HttpRequest buildRequest(String method, String path, BodyPublisher body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
+                .timeout(timeout)
+                .method(method, body);
+        headers.forEach(request::header);
+        return request.build();
+    }
+
+    private static BodyPublisher toPublisher(byte[] body) {
+        return body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body);
     }
 }

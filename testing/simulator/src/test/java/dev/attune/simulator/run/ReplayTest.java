@@ -2,9 +2,9 @@ package dev.attune.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.process.ProcessLauncher;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -27,21 +27,9 @@ final class ReplayTest {
     }
 
     private static String run(String flag, long seed) throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process process = new ProcessBuilder(
-                        java,
-                        flag,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SimulateMain.class.getName(),
-                        "--seed",
-                        Long.toString(seed),
-                        "-o",
-                        "json")
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        return said;
+        return ProcessLauncher.java(List.of(flag), System.getProperty("java.class.path"), SimulateMain.class.getName())
+                .arguments("--seed", Long.toString(seed), "-o", "json")
+                .timeout(Duration.ofMinutes(10))
+                .runOrFail();
     }
 }

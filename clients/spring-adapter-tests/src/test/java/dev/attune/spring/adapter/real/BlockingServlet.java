@@ -1,12 +1,9 @@
 package dev.attune.spring.adapter.real;
 
+import dev.attune.harness.rest.RestClient;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +13,6 @@ import java.util.concurrent.Semaphore;
 final class BlockingServlet extends HttpServlet {
     private static final long serialVersionUID = 1;
 
-    private final transient HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final transient List<CompletableFuture<?>> requests = new ArrayList<>();
     private final Semaphore gate = new Semaphore(0);
 
@@ -26,9 +21,8 @@ final class BlockingServlet extends HttpServlet {
         gate.acquireUninterruptibly();
     }
 
-    void send(URI uri, int count) {
-        for (int i = 0; i < count; i++)
-            requests.add(client.sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding()));
+    void send(RestClient client, int count) {
+        for (int i = 0; i < count; i++) requests.add(client.sendAsync("GET", "/", ""));
     }
 
     int countRunning() {

@@ -6,8 +6,6 @@ import com.sun.net.httpserver.HttpServer;
 import dev.attune.model.config.KeyStatus;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -28,7 +26,7 @@ class GatewayAdapterTest {
     private static final String PREFIX = "spring.cloud.gateway.server.webflux.";
     private static final String FIRST = PREFIX + "routes[0].";
     private static final String SECOND = PREFIX + "routes[1].";
-    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+
     private static HttpServer backend;
     private static RunningApplication app;
 
@@ -70,8 +68,7 @@ class GatewayAdapterTest {
 
     /** Returns the path that the backend has received, or the status if the request did not reach it. */
     private static String request(String path) throws Exception {
-        HttpResponse<Void> response =
-                CLIENT.send(HttpRequest.newBuilder(app.uri(path)).build(), HttpResponse.BodyHandlers.discarding());
+        HttpResponse<String> response = app.rest().get(path);
         return response.headers().firstValue("Seen").orElse(Integer.toString(response.statusCode()));
     }
 

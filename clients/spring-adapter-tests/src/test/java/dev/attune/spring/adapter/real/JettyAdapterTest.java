@@ -70,7 +70,7 @@ class JettyAdapterTest {
                 "server.jetty.threads.min=20",
                 "server.jetty.max-connections=100",
                 "server.jetty.connection-idle-timeout=90s");
-        servlet.send(app.uri("/"), 20);
+        servlet.send(app.rest(), 20);
         awaitTrue(() -> servlet.countRunning() == 20);
         assertThat(app.readReports())
                 .containsEntry("adapter_jetty_max", "40")

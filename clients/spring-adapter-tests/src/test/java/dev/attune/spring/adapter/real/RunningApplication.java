@@ -11,7 +11,6 @@ import dev.attune.spring.adapter.ComponentAdapter;
 import dev.attune.spring.live.AttuneReleaseEvent;
 import dev.attune.testkit.TestServer;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -111,8 +110,8 @@ final class RunningApplication implements AutoCloseable {
         return context;
     }
 
-    URI uri(String path) {
-        return URI.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port") + path);
+    RestClient rest() {
+        return RestClient.of("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
     }
 
     /** Publishes a release without waiting for the application. A line without a value removes its key. */

@@ -167,7 +167,7 @@ class ServletAdaptersTest {
                 "server.tomcat.threads.min-spare=11",
                 "server.tomcat.max-connections=50",
                 "server.tomcat.connection-timeout=70s");
-        servlet.send(app.uri("/"), 14);
+        servlet.send(app.rest(), 14);
         awaitTrue(() ->
                 servlet.countRunning() == 12 && "2".equals(app.readReports().get("adapter_tomcat_waiting")));
         assertThat(app.readReports())

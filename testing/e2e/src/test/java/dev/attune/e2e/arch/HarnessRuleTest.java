@@ -1,0 +1,48 @@
+package dev.attune.e2e.arch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.e2e.manual.SourceTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Checks that tests and benchmarks use the harness. Reads source files, because other modules' tests are not on the class path. */
+final class HarnessRuleTest {
+    @Test
+    void processes_areStartedByTheHarness() throws IOException {
+        assertThat(findClasses("new [\\w.]*ProcessBuilder\\(|getRuntime\\(\\)\\s*\\.exec\\("))
+                .as("classes that start processes themselves; use ProcessLauncher")
+                .containsExactlyInAnyOrder(
+                        "dev.attune.harness.process.ProcessLauncher", "dev.attune.harness.junit.ToolProbe");
+    }
+
+    @Test
+    void httpRequests_areSentByTheHarness() throws IOException {
+        assertThat(findClasses("HttpRequest\\s*\\.newBuilder|\\.openConnection\\(|\\.createHttpClient\\("))
+                .as("classes that send HTTP requests themselves; use RestClient")
+                // The overload tests control how each body is written and read.
+                .filteredOn(name -> !name.startsWith("dev.attune.e2e.overload."))
+                .containsExactlyInAnyOrder(
+                        "dev.attune.harness.rest.RestClient",
+                        // These tests close HTTP/2 connections and reset single streams.
+                        "dev.attune.http.ConnectionCountTest",
+                        "dev.attune.http.SharedConnectionTest",
+                        // The JDK's HttpClient cannot read the trailers of etcd's errors.
+                        "dev.attune.e2e.differential.ComparedServer");
+    }
+
+    private static List<String> findClasses(String regex) throws IOException {
+        Pattern pattern = Pattern.compile(regex);
+        List<Path> sources = new ArrayList<>(SourceTree.find("test", ""));
+        sources.addAll(SourceTree.find("main", "testing"));
+        List<String> names = new ArrayList<>();
+        for (Path source : sources)
+            if (pattern.matcher(Files.readString(source)).find()) names.add(SourceTree.className(source));
+        return names;
+    }
+}

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-spring-boot-starter-boot4-tests</artifactId>
-  <description>The starter's tests once more, with Spring Boot 4.1 and JUnit 6. The starter is the very same jar.</description>
+  <description>Runs the starter's tests against the same starter jar, on Spring Boot 4.1 and JUnit 6.</description>
 
   <properties>
     <junit.version>${junit6.version}</junit.version>

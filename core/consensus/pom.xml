@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-consensus</artifactId>
-  <description>The ReplicatedLog and StateMachine seams, and the contract tests every engine passes.</description>
+  <description>The ReplicatedLog and StateMachine interfaces, and the contract tests for consensus engines.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>

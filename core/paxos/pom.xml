@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-consensus-paxos</artifactId>
-  <description>Multi-Paxos: a pure stepped core, then its host.</description>
+  <description>The Multi-Paxos consensus engine.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-consensus</artifactId></dependency>

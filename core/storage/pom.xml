@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-storage</artifactId>
-  <description>All that touches disk: the durable log, snapshot files, the MVStore RevisionStore.</description>
+  <description>Disk storage: the durable log, log snapshots and the state file.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-consensus</artifactId></dependency>

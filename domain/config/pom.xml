@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-config</artifactId>
-  <description>Files, releases and pointers as transactions over keys. Pure.</description>
+  <description>File formats, releases, imports and schemas. Pure.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>

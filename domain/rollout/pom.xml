@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-rollout</artifactId>
-  <description>How a release reaches the fleet: coordinator and agent as pure steps over keys.</description>
+  <description>The rollout state machine. Pure.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>

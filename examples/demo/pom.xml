@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-example-demo</artifactId>
-  <description>The demonstration: processes it starts, changes it makes, what it sees.</description>
+  <description>The program behind attune demo.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId></dependency>

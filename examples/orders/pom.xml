@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-example-orders</artifactId>
-  <description>A sample Spring Boot service that follows its configuration.</description>
+  <description>A sample Spring Boot service that applies configuration changes while it runs.</description>
 
   <dependencyManagement>
     <dependencies>

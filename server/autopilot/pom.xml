@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-autopilot</artifactId>
-  <description>What watches and adjusts: signals and their protocols, verdicts on rollouts, policies at work.</description>
+  <description>Metric ingestion, canary analysis and the tuning engine.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId></dependency>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-facades</artifactId>
-  <description>The protocols of other configuration centres, a package for each, so that their clients connect unchanged.</description>
+  <description>Compatibility APIs for unmodified clients of other config servers.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId></dependency>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-benchmarks</artifactId>
-  <description>Load runs side by side with peers.</description>
+  <description>Benchmarks that compare Attune with other systems.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>

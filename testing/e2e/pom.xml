@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-e2e</artifactId>
-  <description>Real processes: clusters, faults, foreign clients; the architecture rules.</description>
+  <description>Architecture rules, tests on real processes, and the chaos test.</description>
 
   <dependencies>
     <!-- Only for the order of a parallel build: tests install the packages and start the distribution. -->

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-simulator</artifactId>
-  <description>A cluster in one thread of virtual time, with every fault, and the checkers that judge what it did.</description>
+  <description>Deterministic simulation of clusters with injected faults, and history checkers.</description>
 
   <properties>
     <!-- The simulations run long enough for the optimizing compiler to pay off. -->

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>attune-testkit</artifactId>
-  <description>A centre inside users' tests: an in-process node and a JUnit 5 extension.</description>
+  <description>Test support for applications: an in-process server and a JUnit 5 extension.</description>
 
   <dependencyManagement>
     <dependencies>

@@ -1,4 +1,4 @@
-/** Values shared by client and server, and their wire form. */
+/** The values that client and server share, and their wire format. */
 module attune.model {
     requires static transitive org.jspecify;
 

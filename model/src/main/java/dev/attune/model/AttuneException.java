@@ -6,15 +6,18 @@ import org.jspecify.annotations.Nullable;
 public class AttuneException extends RuntimeException {
     private final ErrorCode code;
 
+    /** Creates an exception without a cause. */
     public AttuneException(ErrorCode code, String message) {
         this(code, message, null);
     }
 
+    /** Creates an exception. The cause is null if there is none. */
     public AttuneException(ErrorCode code, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.code = code;
     }
 
+    /** Returns the reason why the request failed. */
     public ErrorCode code() {
         return code;
     }

@@ -37,10 +37,12 @@ public final class Bytes implements Comparable<Bytes> {
         return array.length;
     }
 
+    /** Returns whether the size is 0. */
     public boolean isEmpty() {
         return array.length == 0;
     }
 
+    /** Returns the byte at a zero-based index. */
     public byte at(int index) {
         return array[index];
     }
@@ -65,11 +67,13 @@ public final class Bytes implements Comparable<Bytes> {
         return new String(array, StandardCharsets.UTF_8);
     }
 
+    /** Returns whether these bytes begin with {@code prefix}. */
     public boolean startsWith(Bytes prefix) {
         return array.length >= prefix.array.length
                 && Arrays.equals(array, 0, prefix.array.length, prefix.array, 0, prefix.array.length);
     }
 
+    /** Returns these bytes followed by {@code tail}. */
     public Bytes concat(Bytes tail) {
         byte[] joined = Arrays.copyOf(array, array.length + tail.array.length);
         System.arraycopy(tail.array, 0, joined, array.length, tail.array.length);

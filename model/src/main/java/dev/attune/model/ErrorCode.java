@@ -1,47 +1,47 @@
 package dev.attune.model;
 
 /**
- * Why a request failed and what its caller may safely do next. Numbers are wire-stable and never reused; names are
- * the stable codes of problem documents and JSON output.
+ * The cause of a failed request, which tells the caller whether a retry is safe. The numbers are part of the wire
+ * format and are never reused. The names are stable, and appear in error responses and JSON output.
  */
 public enum ErrorCode {
-    /** The request is malformed or out of bounds; repeating it unchanged fails again. */
+    /** The request is malformed, or a value is out of range. An unchanged retry fails again. */
     INVALID_ARGUMENT(1, Retry.NEVER),
-    /** The addressed thing does not exist. */
+    /** The requested resource does not exist. */
     NOT_FOUND(2, Retry.NEVER),
     /** A compare, base release or expected value did not match. */
     CONFLICT(3, Retry.NEVER),
-    /** The requested revision was compacted; the message names the oldest one left. */
+    /** The requested revision was compacted. The message names the oldest available revision. */
     COMPACTED(4, Retry.NEVER),
     /** The requested revision does not exist yet. */
     FUTURE_REVISION(5, Retry.NEVER),
-    /** A lease is unknown or has ended. */
+    /** The lease does not exist, has expired or was revoked. */
     LEASE_NOT_FOUND(6, Retry.NEVER),
-    /** A lease id, member or name is taken. */
+    /** The lease id, member id or name is already in use. */
     ALREADY_EXISTS(7, Retry.NEVER),
-    /** Larger than a limit allows. */
+    /** The request or its response exceeds a size limit. */
     TOO_LARGE(8, Retry.NEVER),
-    /** No or an unknown credential. */
+    /** The token is missing or invalid. */
     UNAUTHENTICATED(9, Retry.NEVER),
-    /** Known, but not allowed. */
+    /** The caller is authenticated but lacks the required permission. */
     PERMISSION_DENIED(10, Retry.NEVER),
-    /** This member is not the leader; certainly not applied. */
+    /** This node is not the leader. The request was not applied. */
     NOT_LEADER(11, Retry.SAFE),
-    /** No leader or no majority reachable; certainly not applied. */
+    /** The node cannot reach a leader or a majority. The request was not applied. */
     UNAVAILABLE(12, Retry.SAFE),
     /** Refused by admission control before anything was done; retry after the delay in the response. */
     OVERLOADED(13, Retry.SAFE),
-    /** May or may not have been applied: repeat only with the same request id. */
+    /** The request may or may not have been applied. Retry only with the same request id. */
     OUTCOME_UNKNOWN(14, Retry.ONLY_IF_IDEMPOTENT),
-    /** No space left for new data, on the disk or in the heap; reads, deletes and compaction go on. */
+    /** The disk or the heap has no space for new data. Reads, deletes and compaction still work. */
     NO_SPACE(15, Retry.SAFE),
-    /** The state does not allow the call now (for instance one membership change at a time). */
+    /** The current state does not allow the request, for example because another membership change is in progress. */
     FAILED_PRECONDITION(16, Retry.NEVER),
-    /** The request was applied before under this id, but its full result is no longer kept. */
+    /** A request with this id was already applied, but its full result is no longer stored. */
     ALREADY_APPLIED(17, Retry.NEVER),
     /** A bug or corrupt data on the server; include the message in a bug report. */
     INTERNAL(18, Retry.ONLY_IF_IDEMPOTENT),
-    /** Not completed within the caller's deadline and certainly not applied. */
+    /** The caller's deadline passed. The request was not applied. */
     DEADLINE_EXCEEDED(19, Retry.SAFE);
 
     /** Whether a retry could apply the request twice. */
@@ -70,10 +70,12 @@ public enum ErrorCode {
         return number > 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : INTERNAL;
     }
 
+    /** Returns the number of this code in the wire format. */
     public int number() {
         return number;
     }
 
+    /** Returns whether and how the caller may retry the request. */
     public Retry retry() {
         return retry;
     }

@@ -115,18 +115,18 @@ public final class AttuneClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #config}, for a tool that only watches. An observer does not vote in rollouts and is never counted as
-     * having applied a release.
+     * Subscribes like {@link #config}, but for a tool that only displays the configuration. Such an observer does not
+     * vote in rollouts, and the server never reports that it has applied a release.
      */
     public Config observe(InstanceSpec instance, String... files) {
         return configs.observe(instance, Arrays.asList(files));
     }
 
     /**
-     * Like {@link #config}, for a process that applies configuration on behalf of another. The participant also
-     * prepares and applies the first snapshot, from the server or from the offline cache, before this method returns.
-     * If it rejects that snapshot, the result is empty and {@link Config#rejectedUpdate} has the reason. Must not be
-     * called from a listener.
+     * Subscribes like {@link #config}, but for an agent that applies the configuration to another process. Before this
+     * method returns, the participant prepares and applies the initial configuration, which comes from the server or
+     * the offline cache. If the participant rejects it, the returned configuration is empty and
+     * {@link Config#rejectedUpdate} has the reason. Do not call this method from a listener.
      */
     public Config supervise(InstanceSpec instance, ConfigParticipant participant, String... files) {
         return configs.supervise(instance, Arrays.asList(files), participant);
@@ -137,7 +137,7 @@ public final class AttuneClient implements AutoCloseable {
         return session.isConnected();
     }
 
-    /** Returns the error with which the nodes refuse the token, or empty if authentication is not the problem. */
+    /** Returns the authentication error if the nodes refuse the token. Otherwise returns empty. */
     public Optional<AttuneException> refusal() {
         return session.refusal();
     }
@@ -208,8 +208,8 @@ public final class AttuneClient implements AutoCloseable {
 
         /**
          * Sets a supplier for a token that can change at run time. The supplier is called before each connection
-         * attempt, also after a node has refused the previous token. It runs on the client's own thread: it may read a
-         * file but must not block for long.
+         * attempt, including the attempt after a node has refused the previous token. It runs on the client's own
+         * thread: it may read a file but must not block for long.
          */
         public Builder tokenSource(Supplier<@Nullable String> credential) {
             token = credential;

@@ -1,6 +1,6 @@
 /**
- * The peer transport: members call each other and send one-way messages over one connection per pair, in versioned
- * protobuf envelopes, with mutual TLS when configured. Nothing is ever deserialised into Java objects by class name.
+ * The connections between nodes. Each pair of nodes shares one connection for calls and one-way messages. Messages are
+ * versioned protobuf envelopes, and mutual TLS is optional. No message is deserialized by Java class name.
  */
 @NullMarked
 package dev.attune.transport;

@@ -33,7 +33,10 @@ public record Audience(Set<String> applications, List<String> addresses, Map<Str
         labels = java.util.Collections.unmodifiableMap(new TreeMap<>(labels));
     }
 
-    /** Returns whether the instance matches. With the same salt, a larger share includes all of a smaller share. */
+    /**
+     * Returns whether the instance matches. With the same salt, an instance that matches at 10% also matches at every
+     * higher percentage.
+     */
     public boolean matches(InstanceSpec instance, String salt) {
         if (!applications.isEmpty() && !applications.contains(instance.application())) return false;
         for (Map.Entry<String, String> label : labels.entrySet())

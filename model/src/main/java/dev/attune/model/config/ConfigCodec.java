@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigCodec {
     private ConfigCodec() {}
 
-    /** Layers follow at the end, where there are any: readers of the first format end before them. */
+    /** Encodes an update. Any layers come last, so that readers of the first wire format can ignore them. */
     public static Encoder write(Encoder out, ConfigUpdate update) {
         out.varint(update.revision()).bool(update.complete());
         out.varint(update.files().size());
@@ -37,7 +37,7 @@ public final class ConfigCodec {
         return out;
     }
 
-    /** Reads an update, which is the last thing in {@code in}. */
+    /** Decodes an update, which must be the last value in {@code in}. */
     public static ConfigUpdate readUpdate(Decoder in) {
         return checked(() -> {
             long revision = in.varint();
@@ -135,7 +135,7 @@ public final class ConfigCodec {
                 readMap(in, InstanceSpec.LABELS_MAX)));
     }
 
-    /** Encodes the release without its revision, which is that of the key it is stored under. */
+    /** Encodes a release without its revision. The store records the revision with the release's key. */
     public static Encoder write(Encoder out, Release release) {
         out.varint(release.number()).varint(release.kind().ordinal());
         out.text(release.author()).text(release.message());
@@ -146,7 +146,9 @@ public final class ConfigCodec {
     }
 
     /**
-     * @param revision that of the key the release was stored under
+     * Decodes a release.
+     *
+     * @param revision the revision of the store key that holds the release
      */
     public static Release readRelease(Decoder in, long revision) {
         return checked(() -> {

@@ -48,12 +48,15 @@ public final class FreeText {
         return redacted;
     }
 
-    /** Returns whether a mark is directly followed by a value. */
+    /** Returns whether the text contains a secret marker that is directly followed by a value. */
     public static boolean hasSecret(String text) {
         return text.indexOf('{') >= 0 && SECRET.matcher(text).find();
     }
 
-    /** Masks everything from the first marked secret on, for a text that its sender cannot correct. */
+    /**
+     * Masks the text from the first marked secret to the end. Use this method when the sender cannot correct the text,
+     * as with a log line.
+     */
     public static String redact(String text) {
         return text.indexOf('{') < 0 ? text : SECRET.matcher(text).replaceFirst(MaskedSecrets.MASK);
     }

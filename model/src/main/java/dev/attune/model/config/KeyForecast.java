@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.zip.CRC32;
 
 /**
- * The keys of a file that would not take effect on an instance if a release changed them. It stores hashes instead of names, because every
- * report of an instance repeats it. Wire-stable.
+ * Predicts which keys of a file an instance cannot apply while it runs, for example because they need a restart. Every
+ * report of the instance repeats the forecast, so it stores hashes instead of key names. The wire format is stable.
  *
- * @param encoded Base64 of one big-endian integer per key: the upper 30 bits of the key's CRC-32, and the ordinal of its effect
+ * @param encoded Base64 of one big-endian integer per key: the upper 30 bits of the key's CRC-32, and the ordinal of
+ *     its effect
  */
 public record KeyForecast(String encoded) {
     /** The maximum number of keys of one instance, over all its files. Nothing is known about further keys. */

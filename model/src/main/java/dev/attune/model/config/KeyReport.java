@@ -44,11 +44,15 @@ public record KeyReport(List<KeyStatus> changed, List<KeyStatus> earlier, int om
         return all;
     }
 
+    /** Returns a copy with another forecast. */
     public KeyReport withForecast(KeyForecast next) {
         return new KeyReport(changed, earlier, omitted, next);
     }
 
-    /** Returns the reports of an instance within both limits on keys. The most severe statuses stay. */
+    /**
+     * Truncates the reports of an instance to {@link #KEYS_MAX} statuses and {@link KeyForecast#KEYS_MAX} forecast
+     * keys. The most severe statuses are retained.
+     */
     public static Map<String, KeyReport> limit(Map<String, KeyReport> byFile) {
         Map<String, KeyReport> limited = new TreeMap<>(limitStatuses(byFile));
         int room = KeyForecast.KEYS_MAX;

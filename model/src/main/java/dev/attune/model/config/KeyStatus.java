@@ -39,12 +39,15 @@ public record KeyStatus(String key, Effect effect, String detail) {
             this.severity = severity;
         }
 
-        /** Returns the rank of this effect. Of several reports on one key, the highest rank counts. */
+        /** Returns the severity of this effect. If a key has several statuses, the most severe status wins. */
         public int severity() {
             return severity;
         }
 
-        /** Returns whether no new value of the key reaches the running application. A failure concerns only one value. */
+        /**
+         * Returns whether the running application would ignore every new value of the key. This is false for
+         * {@link #FAILED}, because another value may succeed.
+         */
         public boolean isIneffective() {
             return this == RESTART_REQUIRED || this == OVERRIDDEN || this == NOT_READ;
         }

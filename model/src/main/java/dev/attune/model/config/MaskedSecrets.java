@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the secrets that the server has masked, so that no application takes a mask for a value. */
+/** Finds the secrets that the server has masked, so that no application mistakes a mask for the real value. */
 public final class MaskedSecrets {
     /** Sent in place of a secret to a caller without the permission {@code read-secret}. */
     public static final String MASK = "••••••";
@@ -30,7 +30,10 @@ public final class MaskedSecrets {
         return name + ": a secret that this token may not read (expected: a token with the permission read-secret)";
     }
 
-    /** Returns whether the file has a masked secret. If the file has layers, a literal mask in its content does not count. */
+    /**
+     * Returns whether the file has a masked secret. If the file has layers, text that only looks like a mask is
+     * ignored.
+     */
     public static boolean isIn(FileContent file) {
         Map<String, String> keys = file.keys();
         if (keys == null)
@@ -39,7 +42,7 @@ public final class MaskedSecrets {
         return file.layers().stream().anyMatch(layer -> hasMask(layer.replaced()));
     }
 
-    /** Returns false if the server has certainly put no secret, masked or in plaintext, into the file. */
+    /** Returns whether the file may contain a secret, either masked or in plaintext. A result of false is certain. */
     public static boolean mayHaveSecrets(FileContent file) {
         return file.layers().isEmpty()
                 || !file.layers().get(0).text().equals(file.text())

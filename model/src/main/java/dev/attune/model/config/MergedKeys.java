@@ -16,7 +16,7 @@ public final class MergedKeys {
     /** Creates an empty set of keys. */
     public MergedKeys() {}
 
-    /** Adds keys with lower precedence than all earlier keys, and returns those that were taken. */
+    /** Adds keys with lower precedence than all earlier keys, and returns the keys that no earlier key overrides. */
     public List<String> add(Map<String, String> weaker) {
         List<String> given = new ArrayList<>();
         for (String key : weaker.keySet()) if (!isHidden(key)) given.add(key);

@@ -47,7 +47,7 @@ public final class PackedKeys extends AbstractMap<String, String> {
     }
 
     /**
-     * Packs many short keys and values, and returns any others unchanged.
+     * Returns a packed copy if the map has many short keys and values. Otherwise returns the map unchanged.
      *
      * @param sha256 the digest of their file. It seeds the hash function, so that keys cannot be made to collide
      */

@@ -12,9 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves placeholders as Spring does: a name in a dollar-brace, optionally followed by a colon and a default. Names,
- * defaults and resolved values may contain further placeholders. A second dollar sign or a backslash escapes a
- * placeholder. A placeholder without a value is left unchanged.
+ * Resolves placeholders as Spring does: {@code ${name}} or {@code ${name:default}}. Names, defaults and resolved values
+ * may contain further placeholders. A second dollar sign or a backslash escapes a placeholder. A placeholder without a
+ * value is left unchanged.
  *
  * <p>Lookups are cached, so use one instance per configuration state. Not thread-safe.
  */

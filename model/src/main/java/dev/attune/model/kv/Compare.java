@@ -27,6 +27,7 @@ public record Compare(KeyRange range, Target target, Relation relation, long num
         NOT_EQUAL
     }
 
+    /** Returns a condition that compares a key's version, revision or lease id with a number. */
     public static Compare number(Bytes key, Target target, Relation relation, long number) {
         return new Compare(KeyRange.key(key), target, relation, number, Bytes.EMPTY);
     }
@@ -36,14 +37,17 @@ public record Compare(KeyRange range, Target target, Relation relation, long num
         return number(key, Target.MOD_REVISION, Relation.EQUAL, revision);
     }
 
+    /** Returns a condition that the key does not exist. */
     public static Compare absent(Bytes key) {
         return number(key, Target.VERSION, Relation.EQUAL, 0);
     }
 
+    /** Returns a condition that the key exists. */
     public static Compare exists(Bytes key) {
         return number(key, Target.VERSION, Relation.GREATER, 0);
     }
 
+    /** Returns a condition that the key has this value. */
     public static Compare valueIs(Bytes key, Bytes value) {
         return new Compare(KeyRange.key(key), Target.VALUE, Relation.EQUAL, 0, value);
     }

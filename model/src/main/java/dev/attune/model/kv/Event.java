@@ -13,6 +13,7 @@ public record Event(KeyValue keyValue, @Nullable KeyValue previous) {
         return keyValue.isDeleted();
     }
 
+    /** Returns the store revision of the change. */
     public long revision() {
         return keyValue.modRevision();
     }

@@ -40,6 +40,7 @@ public record KeyRange(Bytes start, Bytes end) {
         return from(prefix);
     }
 
+    /** Returns whether the range consists only of the key {@code start}. */
     public boolean isSingleKey() {
         return end.isEmpty();
     }
@@ -49,6 +50,7 @@ public record KeyRange(Bytes start, Bytes end) {
         return end.equals(ZERO);
     }
 
+    /** Returns whether a key is in the range. */
     public boolean contains(Bytes key) {
         if (isSingleKey()) return key.equals(start);
         return key.compareTo(start) >= 0 && (isUnbounded() || key.compareTo(end) < 0);

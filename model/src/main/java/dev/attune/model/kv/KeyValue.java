@@ -16,6 +16,7 @@ public record KeyValue(Bytes key, Bytes value, long createRevision, long modRevi
         return new KeyValue(key, Bytes.EMPTY, 0, revision, 0, 0);
     }
 
+    /** Returns a copy with an empty value. */
     public KeyValue withoutValue() {
         return new KeyValue(key, Bytes.EMPTY, createRevision, modRevision, version, leaseId);
     }

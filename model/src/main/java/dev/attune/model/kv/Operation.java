@@ -7,7 +7,7 @@ import java.util.List;
 public sealed interface Operation {
     <R> R match(Cases<R> cases);
 
-    /** One branch per kind, so that a new kind fails to compile until every reader handles it. */
+    /** Handles each kind of operation in a separate method, so that an unhandled kind is a compile error. */
     interface Cases<R> {
         R range(Range range);
 
@@ -36,14 +36,17 @@ public sealed interface Operation {
             return new Range(range, 0, 0, Sort.NONE, View.FULL, Filter.NONE);
         }
 
+        /** Returns a copy that reads at this revision; 0 for the current revision. */
         public Range atRevision(long at) {
             return new Range(range, limit, at, sort, view, filter);
         }
 
+        /** Returns a copy that reads at most this many keys; 0 for no limit. */
         public Range withLimit(long most) {
             return new Range(range, most, revision, sort, view, filter);
         }
 
+        /** Returns a copy that reads only these parts of each key. */
         public Range withView(View wanted) {
             return new Range(range, limit, revision, sort, wanted, filter);
         }
@@ -57,10 +60,10 @@ public sealed interface Operation {
     /**
      * Writes one key.
      *
-     * @param leaseId lease to attach to, or 0 to detach
-     * @param previous whether the former key is returned
-     * @param keepValue only lease and version change; the key must exist (etcd: ignore_value)
-     * @param keepLease the lease stays; the key must exist (etcd: ignore_lease)
+     * @param leaseId the lease to attach the key to, or 0 to detach it
+     * @param previous whether to return the previous entry
+     * @param keepValue whether to keep the current value. The key must exist (etcd: ignore_value)
+     * @param keepLease whether to keep the current lease. The key must exist (etcd: ignore_lease)
      */
     record Put(Bytes key, Bytes value, long leaseId, boolean previous, boolean keepValue, boolean keepLease)
             implements Operation {
@@ -68,10 +71,12 @@ public sealed interface Operation {
             return new Put(key, value, 0, false, false, false);
         }
 
+        /** Returns a copy that attaches the key to a lease. */
         public Put withLease(long lease) {
             return new Put(key, value, lease, previous, keepValue, keepLease);
         }
 
+        /** Returns a copy whose result includes the previous entry. */
         public Put withPrevious() {
             return new Put(key, value, leaseId, true, keepValue, keepLease);
         }
@@ -94,7 +99,10 @@ public sealed interface Operation {
         }
     }
 
-    /** Runs {@code then} when every compare is true, else {@code otherwise}; all at one revision. */
+    /**
+     * A transaction. Runs {@code then} if every comparison is true, and {@code otherwise} if not. All changes get the
+     * same revision.
+     */
     record Txn(List<Compare> compares, List<Operation> then, List<Operation> otherwise) implements Operation {
         public Txn {
             compares = List.copyOf(compares);
@@ -121,7 +129,7 @@ public sealed interface Operation {
             VALUE
         }
 
-        /** The ordinal is the wire number, as in etcd. */
+        /** The sort direction. The ordinal is the wire number, as in etcd. */
         public enum Order {
             NONE,
             ASCENDING,
@@ -136,7 +144,7 @@ public sealed interface Operation {
         COUNT_ONLY
     }
 
-    /** Keeps only keys whose revisions lie in these bounds; 0 means unbounded. */
+    /** Selects the keys whose revisions are within these limits. 0 means no limit. */
     record Filter(long modRevisionMin, long modRevisionMax, long createRevisionMin, long createRevisionMax) {
         public static final Filter NONE = new Filter(0, 0, 0, 0);
     }

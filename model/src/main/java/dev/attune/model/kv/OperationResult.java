@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface OperationResult {
     <R> R match(Cases<R> cases);
 
-    /** One branch per kind, so that a new kind fails to compile until every reader handles it. */
+    /** Handles each kind of result in a separate method, so that an unhandled kind is a compile error. */
     interface Cases<R> {
         R range(Range range);
 
@@ -19,10 +19,10 @@ public sealed interface OperationResult {
     }
 
     /**
-     * The keys read.
+     * The result of a range read.
      *
-     * @param more whether the limit cut the result
-     * @param count how many keys are in the range, whatever the limit
+     * @param more whether the limit truncated the result
+     * @param count the total number of keys in the range, regardless of the limit
      */
     record Range(List<KeyValue> keyValues, boolean more, long count) implements OperationResult {
         public Range {
@@ -65,7 +65,7 @@ public sealed interface OperationResult {
     }
 
     /**
-     * A transaction was done.
+     * The result of a transaction.
      *
      * @param succeeded whether every compare was true, so that {@code results} are those of {@code then}
      */

@@ -16,6 +16,7 @@ public final class SystemKeys {
         return Bytes.utf8("\0" + path);
     }
 
+    /** Returns whether a key belongs to Attune's own records. */
     public static boolean isSystem(Bytes key) {
         return !key.isEmpty() && key.at(0) == 0;
     }

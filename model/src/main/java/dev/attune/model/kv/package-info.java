@@ -1,4 +1,4 @@
-/** The key-value vocabulary: ranges, operations, their results and events, with etcd's semantics. */
+/** The types of the key-value API: ranges, operations, their results and events, with etcd's semantics. */
 @NullMarked
 package dev.attune.model.kv;
 

@@ -48,8 +48,9 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
     }
 
     /**
-     * Returns the reason of an {@link Kind#APPLIED} answer: the keys that need a restart or are overridden. It is empty
-     * if there is no such key. A stage with guards does not pass while one of its instances gives a reason.
+     * Lists the keys that need a restart or are overridden, as the reason of an {@link Kind#APPLIED} response. The
+     * result is empty if there is no such key. A rollout stage with metric checks cannot pass while one of its
+     * instances reports such keys.
      */
     public static String describeInactive(Collection<KeyStatus> statuses) {
         List<String> parts = new ArrayList<>();

@@ -24,7 +24,7 @@ public sealed interface ClientFrame {
 
     void accept(Handler handler);
 
-    /** One method per kind, so that a new kind fails to compile until every reader handles it. */
+    /** Handles each kind of frame in a separate method, so that an unhandled kind is a compile error. */
     interface Handler {
         void read(Read frame);
 
@@ -62,9 +62,9 @@ public sealed interface ClientFrame {
     }
 
     /**
-     * Reads: a range, or a transaction of ranges.
+     * Reads a range, or runs a read-only transaction.
      *
-     * @param linearizable whether everything acknowledged before must be seen
+     * @param linearizable whether the read must see every write acknowledged before it began
      * @param minRevision the oldest acceptable revision if the read is not linearizable; 0 for any
      */
     record Read(long id, Operation operation, boolean linearizable, long minRevision) implements ClientFrame {
@@ -203,8 +203,9 @@ public sealed interface ClientFrame {
      * @param files names of interest; empty for every file
      * @param resumeAfterRevision the last applied revision; 0 to start with the complete state
      * @param credit how many bytes of updates may be sent before more credit is given
-     * @param votes whether the client understands directives; one that does not is never sent any
-     * @param asWritten whether the client resolves placeholders and reads layers itself; the member does it for others
+     * @param votes whether the client understands rollout directives. If false, the node sends none
+     * @param asWritten whether the client resolves placeholders and reads layers itself. If false, the node resolves
+     *     them
      */
     record Subscribe(
             long id,
@@ -250,7 +251,7 @@ public sealed interface ClientFrame {
     }
 
     /**
-     * Releases a text and makes it current. It names the release it replaces, so a retry is idempotent (G4).
+     * Publishes a release. The frame names the release to replace, so a retry is idempotent (G4).
      *
      * @param base number of the release that must be current; 0 for no file
      */
@@ -266,10 +267,10 @@ public sealed interface ClientFrame {
     }
 
     /**
-     * Makes a new current release with the bytes of an earlier one.
+     * Publishes a new release with the content of an earlier release.
      *
-     * @param release number of the earlier one
-     * @param base number of the release that must be current
+     * @param release the number of the earlier release
+     * @param base the number of the release that must be current
      */
     record RollBack(long id, Coordinate file, long release, String message, long base) implements ClientFrame {
         public RollBack {

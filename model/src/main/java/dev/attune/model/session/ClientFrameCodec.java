@@ -14,7 +14,11 @@ import dev.attune.model.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Bytes ↔ {@link ClientFrame}. Wire-stable: numbers are only ever added. */
+/**
+ * Encodes and decodes {@link ClientFrame}. The wire format is stable: numbers are only ever added.
+ *
+ * <p>Internal: public only for Attune's own modules.
+ */
 public final class ClientFrameCodec {
     private static final int READ = 1;
     private static final int WRITE = 2;
@@ -51,7 +55,7 @@ public final class ClientFrameCodec {
         return out.toArray();
     }
 
-    /** Reads one frame, all of {@code in}. */
+    /** Decodes one frame, which must fill all of {@code in}. */
     public static ClientFrame decode(Decoder in) {
         int kind = in.byteValue();
         long id = in.varint();

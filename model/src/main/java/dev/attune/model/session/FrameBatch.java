@@ -4,7 +4,7 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import java.util.function.Consumer;
 
-/** A message: frames one after the other, each with its length in front. */
+/** Encodes and decodes a message, which is a sequence of length-prefixed frames. */
 public final class FrameBatch {
     private FrameBatch() {}
 
@@ -13,7 +13,7 @@ public final class FrameBatch {
         message.bytes(frame);
     }
 
-    /** Appends a frame that consists of a head of its own and a body shared with other receivers. */
+    /** Appends a frame in two parts: a header for this receiver, and a body that all receivers share. */
     public static void append(Encoder message, byte[] head, byte[] body) {
         message.varint((long) head.length + body.length);
         message.raw(head, 0, head.length);

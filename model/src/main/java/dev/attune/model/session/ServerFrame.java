@@ -13,7 +13,7 @@ public sealed interface ServerFrame {
 
     void accept(Handler handler);
 
-    /** One method per kind, so that a new kind fails to compile until every reader handles it. */
+    /** Handles each kind of frame in a separate method, so that an unhandled kind is a compile error. */
     interface Handler {
         void hello(Hello frame);
 
@@ -57,10 +57,10 @@ public sealed interface ServerFrame {
     }
 
     /**
-     * A call was carried out.
+     * The response to a successful call.
      *
-     * @param revision the store's revision after it
-     * @param result null for calls without one (leases, compaction)
+     * @param revision the store revision after the call
+     * @param result null for calls without a result, such as lease calls and compaction
      */
     record Result(long id, long revision, @Nullable OperationResult result) implements ServerFrame {
         @Override
@@ -70,7 +70,7 @@ public sealed interface ServerFrame {
     }
 
     /**
-     * A call was not carried out, or its outcome is unknown, as the code says.
+     * The response to a failed call. The code tells whether the call may still have been applied.
      *
      * @param retryAfterMillis how long to wait before trying again, 0 for no advice
      */
@@ -86,7 +86,7 @@ public sealed interface ServerFrame {
         }
     }
 
-    /** Events of stream {@code id}, as {@link WatchBatch} reads them: the same bytes for every watcher. */
+    /** The events of stream {@code id}, in the format of {@link WatchBatch}. All watchers receive the same bytes. */
     record Events(long id, Bytes encoded) implements ServerFrame {
         @Override
         public void accept(Handler handler) {
@@ -122,7 +122,10 @@ public sealed interface ServerFrame {
         }
     }
 
-    /** An update of subscription {@code id}, as {@code ConfigCodec} reads it: the same bytes for every subscriber. */
+    /**
+     * An update of subscription {@code id}, in the format of {@code ConfigCodec}. All subscribers receive the same
+     * bytes.
+     */
     record Config(long id, Bytes encoded) implements ServerFrame {
         @Override
         public void accept(Handler handler) {
@@ -133,8 +136,8 @@ public sealed interface ServerFrame {
     /**
      * A release that was published or read.
      *
-     * @param revision a revision of the store at which this holds
-     * @param created whether the call made it
+     * @param revision the store revision at the time of the response
+     * @param created whether the call created the release
      */
     record Released(long id, long revision, boolean created, Release release) implements ServerFrame {
         @Override

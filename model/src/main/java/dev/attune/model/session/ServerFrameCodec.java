@@ -52,7 +52,7 @@ public final class ServerFrameCodec {
         return RolloutCodec.write(out, directive).toArray();
     }
 
-    /** Reads one frame, all of {@code in}. */
+    /** Decodes one frame, which must fill all of {@code in}. */
     public static ServerFrame decode(Decoder in) {
         int kind = in.byteValue();
         long id = in.varint();

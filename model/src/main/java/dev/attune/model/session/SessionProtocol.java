@@ -7,7 +7,7 @@ public final class SessionProtocol {
     /** The path of the session endpoint. */
     public static final String PATH = "/api/v1/session";
 
-    /** The WebSocket subprotocol; a change that an older peer cannot skip gets another name. */
+    /** The WebSocket subprotocol. An incompatible protocol change needs a new name. */
     public static final String SUBPROTOCOL = "attune.v1";
 
     /** The subprotocol that adds subscriptions with unresolved placeholders to {@link #SUBPROTOCOL}. */
@@ -40,23 +40,29 @@ public final class SessionProtocol {
     public static final int STREAMS_MAX = 1000;
 
     /**
-     * The id of a failure that fails no call: a member that passes many writes on names the leader's {@code host:port} in its message.
-     * Only sent with {@link #SUBPROTOCOL_AS_WRITTEN}; a client may ignore it.
+     * A reserved id for a failure frame that carries a notice instead of an error. The message is the leader's
+     * {@code host:port}. A node sends this notice when it forwards many writes, and only with
+     * {@link #SUBPROTOCOL_AS_WRITTEN}. A client may ignore it.
      */
     public static final long LEADER_HINT_ID = Long.MAX_VALUE;
 
     /**
-     * The id of a failure that fails no call and precedes the hello. Its message lists, separated by commas, the clusters whose clients may
-     * switch to this restored cluster. It is sent only after an administrator accepted the restore; a client may ignore it.
+     * A reserved id for a failure frame that carries a notice instead of an error. The frame precedes the hello. Its
+     * message lists, separated by commas, the clusters whose clients may switch to this restored cluster. It is sent
+     * only after an administrator accepted the restore; a client may ignore it.
      */
     public static final long PREDECESSORS_ID = Long.MAX_VALUE - 1;
 
-    /** The id of a failure that fails no call. Its message lists the cluster's nodes as {@link NodeLoad}s; a client may ignore it. */
+    /**
+     * A reserved id for a failure frame that carries a notice instead of an error. Its message lists the cluster's
+     * nodes as {@link NodeLoad}s; a client may ignore it.
+     */
     public static final long NODES_ID = Long.MAX_VALUE - 2;
 
     /**
-     * The id of a failure that fails no call. A read replica sends it when it loses or regains contact with the leader. The retry
-     * delay is the age of the replica's data in milliseconds, or 0 if the data is current.
+     * A reserved id for a failure frame that carries a notice instead of an error. A read replica sends it when it
+     * loses or regains contact with the leader. The retry delay is the age of the replica's data in milliseconds, or 0
+     * if the data is current.
      */
     public static final long DATA_AGE_ID = Long.MAX_VALUE - 3;
 

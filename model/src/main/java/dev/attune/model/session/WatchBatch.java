@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The matching events of one revision, or a fragment of them (W4), as a watcher reads them.
+ * The events of one revision that match a watch, or a fragment of those events (guarantee W4).
  *
- * @param last false for a fragment that others of the same revision follow
+ * @param last false if more fragments of the same revision follow
  */
 public record WatchBatch(long revision, boolean last, List<Event> events) {
     public WatchBatch {
         events = List.copyOf(events);
     }
 
-    /** Reads revision, last mark, count and that many events. */
+    /** Decodes a batch: the revision, the {@code last} flag, the number of events, and the events. */
     public static WatchBatch read(Bytes encoded) {
         Decoder in = new Decoder(encoded);
         long revision = in.varint();

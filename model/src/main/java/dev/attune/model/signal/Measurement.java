@@ -33,7 +33,7 @@ public record Measurement(String name, SortedMap<String, String> labels, long at
     /** The value of a sample. */
     public sealed interface Value {}
 
-    /** The current value of something that goes up and down. */
+    /** A gauge: the current value of a quantity that can go up and down. */
     @SuppressWarnings("deprecation")
     public sealed interface Gauge extends Value permits Level {
         /** Returns a gauge reading. */
@@ -60,7 +60,7 @@ public record Measurement(String name, SortedMap<String, String> labels, long at
     /** The increase of a counter since the previous measurement. */
     public record Increase(double value) implements Value {}
 
-    /** A distribution: how many observations were near each bucket value. */
+    /** A histogram: the number of observations near each bucket value. */
     @SuppressWarnings("deprecation")
     public sealed interface Histogram extends Value permits Spread {
         /** Maximum number of buckets. */
@@ -77,7 +77,10 @@ public record Measurement(String name, SortedMap<String, String> labels, long at
         /** Returns the count of each bucket. */
         double[] counts();
 
-        /** Returns true if the counts run since the instance started, false if since the previous measurement. */
+        /**
+         * Returns true if the counts cover the time since the instance started. Returns false if they cover the time
+         * since the previous measurement.
+         */
         boolean cumulative();
     }
 

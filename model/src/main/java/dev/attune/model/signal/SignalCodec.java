@@ -63,7 +63,7 @@ public final class SignalCodec {
         return lines;
     }
 
-    /** Writes texts by name. */
+    /** Writes the names and values of labels. */
     public static void writeLabels(Encoder out, Map<String, String> labels) {
         out.varint(labels.size());
         labels.forEach((name, value) -> out.text(name).text(value));

@@ -132,7 +132,7 @@ public final class Decoder {
         return end - position;
     }
 
-    /** Refuses bytes after the last expected one. */
+    /** Throws if any input is left. */
     public void expectEnd() {
         if (position != end) throw new MalformedException("trailing bytes: " + remaining() + " (expected: 0)");
     }

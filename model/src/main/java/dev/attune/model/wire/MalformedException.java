@@ -4,7 +4,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes that no encoder of ours wrote. */
+/** Thrown when the input is not valid in Attune's binary format. */
 public final class MalformedException extends AttuneException {
     public MalformedException(String message) {
         this(message, null);

@@ -1,4 +1,7 @@
-/** Plans and applies the files of a source. The commands {@code apply}, {@code import-env}, {@code follow} and {@code mirror} share it. */
+/**
+ * Compares the files of a source, such as a folder, with an environment, and releases the differences. The commands
+ * {@code apply}, {@code import-env}, {@code follow} and {@code mirror} share this code.
+ */
 @NullMarked
 package dev.attune.cli.apply;
 

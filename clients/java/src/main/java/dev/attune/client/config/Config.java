@@ -55,16 +55,18 @@ public final class Config implements AutoCloseable {
     }
 
     /**
-     * Returns the status of the keys that the latest release of each file changed, and of earlier keys that still need a
-     * restart, are overridden or failed.
+     * Returns the effect of each key that the latest release of a file changed. The result also includes keys of
+     * earlier releases that still need a restart, are overridden, or failed to apply.
      */
     public List<KeyStatus> keyStatuses() {
         return feed.reporter().keyStatuses();
     }
 
     /**
-     * Declares the effect that a change of each key would have, and replaces the previous declaration. The server refuses a tuning policy
-     * for a key that takes effect on no instance. This is for frameworks; the SDK infers the effect of keys that are read through its getters.
+     * Tells the server what effect a change of each key would have, for example that the key needs a restart. Each call
+     * replaces the previous declaration. If a key would take effect on no instance, the server refuses a tuning policy
+     * for that key. This method is for frameworks. For keys that you read through the getters, the SDK infers the
+     * effect.
      */
     public void declareKeyEffects(Map<String, KeyStatus.Effect> effects) {
         feed.reporter().declareEffects(effects);
@@ -257,7 +259,10 @@ public final class Config implements AutoCloseable {
         return state.read(key);
     }
 
-    /** Marks keys as used, so that {@code attune unused} omits them. Call this for keys read by other means. */
+    /**
+     * Marks keys as used, so that {@code attune unused} omits them. Call this method if you read keys without the
+     * getters, for example from a snapshot.
+     */
     public void markUsed(Collection<String> keys) {
         feed.reporter().wereRead(keys);
     }
@@ -308,8 +313,8 @@ public final class Config implements AutoCloseable {
     }
 
     /**
-     * Pauses updates until the result is closed. Updates that arrive meanwhile are then applied in order. Use this to
-     * keep the configuration stable until all validators are registered.
+     * Pauses updates until you close the result. Updates that arrive during the pause are then applied in order. Use
+     * this method to keep the configuration stable until all validators are registered.
      */
     public Registration hold() {
         return feed.hold();

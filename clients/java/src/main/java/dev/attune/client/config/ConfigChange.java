@@ -49,8 +49,8 @@ public record ConfigChange(ConfigSnapshot before, ConfigSnapshot after) {
     }
 
     /**
-     * Returns the keys that differ in one of the {@link #changedFiles}, also where another file takes precedence. For a
-     * file without keys, returns the file name. These are the names that key statuses use.
+     * Returns the changed keys of one of the {@link #changedFiles}. A key is included even if another file overrides
+     * it. For a file without keys, returns the file name. Key statuses use the same names.
      */
     public Set<String> changedKeys(String file) {
         Map<String, String> old = keysOf(before, file);

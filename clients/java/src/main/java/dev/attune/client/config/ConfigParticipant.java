@@ -41,13 +41,13 @@ public interface ConfigParticipant {
     }
 
     /**
-     * Returns the status of the keys that {@code change} touched. Called right after {@link #apply} or {@link #revert},
-     * also when that method threw. The SDK sends the result to the server.
+     * Returns the status of the keys that {@code change} touched, which the SDK sends to the server. Called right after
+     * {@link #apply} or {@link #revert}, even if that method threw.
      *
-     * <p>A {@link KeyStatus.Effect#FAILED} status counts like an exception from {@link #apply}. The SDK retains
-     * {@link KeyStatus.Effect#RESTART_REQUIRED} over later releases until the key has its old value again. For a changed
-     * key that no participant names, the SDK reports what it knows itself. A status for a key that did not change
-     * replaces the earlier status of that key.
+     * <p>The SDK handles {@link KeyStatus.Effect#FAILED} like an exception from {@link #apply}. A key keeps the status
+     * {@link KeyStatus.Effect#RESTART_REQUIRED} through later releases, until the key has its old value again. If no
+     * participant returns a status for a changed key, the SDK infers the status. You can also return a status for an
+     * unchanged key, to replace its earlier status.
      */
     default List<KeyStatus> keyStatuses(ConfigChange change) {
         return List.of();

@@ -173,8 +173,8 @@ public final class ConfigSnapshot {
     }
 
     /**
-     * Returns all files by name, with the placeholders in their values resolved. Secrets that the token may not read are
-     * masked in them; {@link MaskedSecrets} finds those.
+     * Returns all files by name, with the placeholders in their values resolved. If the token may not read a secret,
+     * the file contains a mask instead. Use {@link MaskedSecrets} to detect masks.
      */
     public Map<String, FileContent> files() {
         return files;

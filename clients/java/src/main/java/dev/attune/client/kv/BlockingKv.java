@@ -25,17 +25,17 @@ public final class BlockingKv {
         return await(kv.write(operation));
     }
 
-    /** Sets a key; returns the revision of the change. */
+    /** Sets a key and returns the revision of the change. */
     public long put(Bytes key, Bytes value) {
         return await(kv.write(Operation.Put.of(key, value))).orThrow().revision();
     }
 
-    /** Deletes a key; returns how many were deleted: 1 or 0. */
+    /** Deletes a key. Returns 1 if the key existed, and 0 otherwise. */
     public long delete(Bytes key) {
         return await(kv.delete(key));
     }
 
-    /** Deletes every key of a range; returns how many. */
+    /** Deletes every key in a range and returns the number of deleted keys. */
     public long delete(KeyRange range) {
         return await(kv.delete(range));
     }

@@ -65,18 +65,18 @@ public final class KvClient {
         return session.submit(new WriteCall(ids, operation, timeoutNanos));
     }
 
-    /** Sets a key; returns the revision of the change. */
+    /** Sets a key and returns the revision of the change. */
     public CompletableFuture<Long> put(Bytes key, Bytes value) {
         return write(Operation.Put.of(key, value))
                 .thenApply(outcome -> outcome.orThrow().revision());
     }
 
-    /** Deletes a key; returns how many were deleted: 1 or 0. */
+    /** Deletes a key. The result is 1 if the key existed, and 0 otherwise. */
     public CompletableFuture<Long> delete(Bytes key) {
         return delete(KeyRange.key(key));
     }
 
-    /** Deletes every key of a range; returns how many. */
+    /** Deletes every key in a range and returns the number of deleted keys. */
     public CompletableFuture<Long> delete(KeyRange range) {
         return write(new Operation.Delete(range, false))
                 .thenApply(outcome ->
@@ -144,7 +144,7 @@ public final class KvClient {
 
     /**
      * Grants a lease and renews it in the background until it is closed or lost. The keys of the lease are deleted when
-     * it ends. Use a TTL of at least a few seconds.
+     * the lease expires or is revoked. Use a TTL of at least a few seconds.
      */
     public CompletableFuture<HeldLease> holdLease(Duration ttl) {
         long sent = session.nanoTime();

@@ -7,11 +7,13 @@ import dev.attune.model.ErrorCode;
 public final class UnknownOutcomeException extends AttuneException {
     private final transient WriteOutcome.Unknown outcome;
 
+    /** Creates an exception with the code {@code OUTCOME_UNKNOWN}. */
     public UnknownOutcomeException(WriteOutcome.Unknown outcome) {
         super(ErrorCode.OUTCOME_UNKNOWN, outcome.message());
         this.outcome = outcome;
     }
 
+    /** Returns the details of the write, including its request id. */
     public WriteOutcome.Unknown outcome() {
         return outcome;
     }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The rollout state machine of one instance. Pure: it receives directives, votes, results of disk writes and the active
  * state, and returns the next actions. Not thread-safe. Internal: {@code Config} uses it.
  *
- * <p>An accepted state is retained. An update with exactly that state is applied without a second vote, as is the
- * previous state in a rollback. An accepted state is never used before such an update (R2, R4).
+ * <p>After the application accepts a state, the instance waits for the update that contains exactly that state, and
+ * does not use the state earlier (guarantees R2, R4). That update needs no second vote. A rollback to the previous
+ * state needs no vote either.
  *
  * @param <S> a state: the whole configuration at one revision
  */
@@ -28,7 +29,7 @@ public final class Participation<S> {
     private String notInEffect = "";
 
     /**
-     * An instance that takes part in no rollout yet.
+     * Creates the state machine, with no rollout in progress.
      *
      * @param same whether two states have the same content, regardless of revision
      */
@@ -69,7 +70,7 @@ public final class Participation<S> {
         boolean staged;
     }
 
-    /** A staged state was found on disk at start. */
+    /** Records that a prepared state was found on disk at startup. */
     public void restored(long rollout, long step, S trial) {
         Talk<S> talk = talk(rollout);
         talk.step = step;
@@ -78,9 +79,9 @@ public final class Participation<S> {
     }
 
     /**
-     * A directive arrived, and everything before it was decided.
+     * Handles a directive. All earlier updates must already have been accepted or rejected.
      *
-     * @param trial with {@code PREPARE} the state that would come; else null
+     * @param trial the proposed state for {@code PREPARE}; otherwise null
      */
     public List<Act<S>> directed(Directive directive, @Nullable S trial) {
         Talk<S> talk = talk(directive.rollout());

@@ -3,11 +3,11 @@ package dev.attune.client.session;
 import java.util.random.RandomGenerator;
 
 /**
- * Full-jitter back-off (S6): before attempt n, a delay drawn evenly from 0 to {@code min(cap, base * 2^n)}, so that
- * clients cut off at the same moment do not come back at the same moment.
+ * Exponential backoff with full jitter (guarantee S6). The delay before attempt n is uniformly distributed between 0
+ * and {@code min(cap, base * 2^n)}, so that clients do not all reconnect at the same time.
  *
- * @param baseMillis bound of the first delay, in milliseconds
- * @param capMillis bound of every delay, in milliseconds
+ * @param baseMillis the upper limit of the first delay
+ * @param capMillis the upper limit of every delay
  */
 public record Backoff(long baseMillis, long capMillis) {
     public Backoff {
@@ -16,7 +16,7 @@ public record Backoff(long baseMillis, long capMillis) {
             throw new IllegalArgumentException("capMillis: " + capMillis + " (expected: >= " + baseMillis + ")");
     }
 
-    /** How long to wait before attempt {@code attempt}, the first being 0, in milliseconds. */
+    /** Returns the delay before an attempt. Attempts are numbered from 0. */
     public long delayMillis(int attempt, RandomGenerator random) {
         long bound = attempt >= 62 || baseMillis > (capMillis >> attempt) ? capMillis : baseMillis << attempt;
         return random.nextLong(bound + 1);

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One question to the centre and the future of its answer. A call lives in {@link Session} until it is answered or its
- * deadline passes; meanwhile it may be sent several times, always as the same bytes.
+ * A request to the server, with the future of its response. {@link Session} retains the call until the response arrives
+ * or the deadline passes. Every retry sends the same bytes.
  */
 public abstract class Call<T> extends CompletableFuture<T> {
     final boolean mutation;

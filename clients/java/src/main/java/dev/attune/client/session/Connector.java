@@ -4,32 +4,32 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** Opens duplex message connections; declared for {@link Session} so that tests need no socket. */
+/** Opens duplex message connections. Tests of {@link Session} implement this interface without sockets. */
 public interface Connector {
-    /** Connects; fails when the member does not answer, refuses the credential or does not speak the protocol. */
+    /** Connects to a node. Fails if the node does not respond, refuses the token or does not support the protocol. */
     CompletableFuture<Connection> connect(URI endpoint, Receiver receiver);
 
     /** An open connection. */
     interface Connection {
         /**
-         * Sends one binary message; not called again before the future completed, and {@code message} is not touched
-         * until then.
+         * Sends one binary message. Until the future completes, the caller must not send again or modify
+         * {@code message}.
          */
         CompletableFuture<?> send(ByteBuffer message);
 
-        /** Closes at once; the receiver may or may not be told. */
+        /** Closes the connection immediately. The receiver is not necessarily notified. */
         void close();
     }
 
-    /** What arrives; called by one thread at a time, which it must not block. */
+    /** Receives the events of a connection. Called by one thread at a time, and must not block. */
     interface Receiver {
-        /** The member takes subscriptions as written; said before any message, or never. */
+        /** Reports that the node can send files with unresolved placeholders. Called before any message, or never. */
         default void takesAsWritten() {}
 
         /** Reports that the node supports key statuses and observers. Called before any message, or never. */
         default void takesKeyStatus() {}
 
-        /** Whether a message that has just arrived may run code of the program, which could block all the same. */
+        /** Returns whether handling the latest message may run application code, which could block. */
         default boolean mayBlock() {
             return true;
         }
@@ -39,7 +39,7 @@ public interface Connector {
 
         void message(byte[] bytes, int offset, int length);
 
-        /** The connection ended; said at least once unless it was closed from this side. */
+        /** Reports that the connection has closed. Called at least once, unless the client closed the connection. */
         void closed(String reason);
     }
 }

@@ -7,8 +7,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the listeners of one client, one after the other and with the context class loader of the thread that made it. They may
- * block. Safe for all threads.
+ * Calls the listeners of one client, one at a time. Listeners may block. They run with the context class loader of the
+ * thread that created the queue. Thread-safe.
  */
 public final class ListenerQueue implements Executor, AutoCloseable {
     private final Executor threads;
@@ -18,7 +18,7 @@ public final class ListenerQueue implements Executor, AutoCloseable {
     private boolean running;
     private boolean closed;
 
-    /** On threads that the clients of a process share. */
+    /** Creates a queue that uses the threads shared by all clients in this process. */
     public ListenerQueue() {
         this(SharedThreads.OF_PROCESS);
     }
@@ -67,7 +67,7 @@ public final class ListenerQueue implements Executor, AutoCloseable {
         return call;
     }
 
-    /** Refuses further calls; those that wait are made. */
+    /** Refuses new calls. Calls that are already queued still run. */
     @Override
     public synchronized void close() {
         closed = true;

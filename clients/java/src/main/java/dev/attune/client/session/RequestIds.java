@@ -4,8 +4,8 @@ import dev.attune.model.RequestId;
 import java.util.Arrays;
 
 /**
- * Hands out request ids of one client and knows below which all have been answered (G4). Safe to share between
- * threads.
+ * Issues the request ids of one client, and tracks the lowest id that still awaits a response (guarantee G4).
+ * Thread-safe.
  */
 public final class RequestIds {
     private final long clientId;
@@ -24,7 +24,7 @@ public final class RequestIds {
         return new RequestId(clientId, next++, low);
     }
 
-    /** The caller of {@code id} has its answer and will never repeat it. */
+    /** Records that the request {@code id} is complete and will never be retried. */
     public synchronized void end(RequestId id) {
         long sequence = id.sequence();
         if (sequence < low || sequence >= next) return;

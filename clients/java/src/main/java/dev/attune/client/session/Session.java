@@ -18,11 +18,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's side of the session protocol over several members: keeps one link up, sends calls and streams over it
- * and repeats them after a loss until their deadline.
+ * The client's side of the session protocol. A session keeps one connection to any of the nodes, and sends calls and
+ * streams over it. After a reconnection, it reopens the streams and retries the calls until their deadlines.
  *
- * <p>Stepped by {@link #tick}, which a thread of the host calls every few milliseconds: deadlines, retries, pings and
- * reconnects happen there. Everything else runs on the caller's or the link's thread. Safe to share between threads.
+ * <p>A timer thread calls {@link #tick}, which handles deadlines, retries, pings and reconnections. Everything else
+ * runs on the caller's thread or the connection's thread. Thread-safe.
  */
 public final class Session implements AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -65,7 +65,7 @@ public final class Session implements AutoCloseable {
         this.dialer = new Dialer(options, connector, nanoClock, random, new LinkEvents());
     }
 
-    /** Sends a call; its future completes on the link's or the ticking thread. */
+    /** Sends a call. Its future completes on the connection's thread or the timer thread. */
     public <T> CompletableFuture<T> submit(Call<T> call) {
         if (closed) {
             call.failed(ErrorCode.UNAVAILABLE, "client is closed");
@@ -109,7 +109,7 @@ public final class Session implements AutoCloseable {
         current.send(call.bytes);
     }
 
-    /** Opens a stream now, or as soon as there is a link. */
+    /** Opens a stream as soon as the session is connected. */
     public void open(Stream stream) {
         streams.add(stream);
         wake.run();
@@ -117,7 +117,7 @@ public final class Session implements AutoCloseable {
         if (current != null && current.isReady()) openOn(current, stream);
     }
 
-    /** Ends a stream; frames under way are no longer handed to it. */
+    /** Closes a stream. Frames that are still in flight are dropped. */
     public void close(Stream stream) {
         if (!streams.remove(stream)) return;
         synchronized (stream) {
@@ -127,7 +127,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Tells the member that {@code bytes} of the stream were dealt with. */
+    /** Reports to the node that the client has processed {@code bytes} of the stream. */
     public void credit(Stream stream, long bytes) {
         synchronized (stream) {
             Link current = stream.openOn;
@@ -135,7 +135,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Says something about an open stream; lost when there is no link. Returns whether there was one. */
+    /** Sends a frame for an open stream. Without a connection, drops the frame and returns false. */
     public boolean say(Stream stream, LongFunction<ClientFrame> about) {
         synchronized (stream) {
             Link current = stream.openOn;
@@ -160,13 +160,13 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Does something from time to time, until it is removed. */
+    /** A periodic task, which runs until it is removed. */
     public interface Ticking {
-        /** Called by the ticking thread, which it must not block. */
+        /** Runs the task on the timer thread. Must not block. */
         void tick(long nowNanos);
     }
 
-    /** Has {@code one} called at each tick. */
+    /** Registers a task that runs on each tick. */
     public void add(Ticking one) {
         ticking.add(one);
         wake.run();
@@ -176,18 +176,21 @@ public final class Session implements AutoCloseable {
         ticking.remove(one);
     }
 
-    /** The time by the session's clock, in nanoseconds since nothing in particular. */
+    /** Returns the time of the session's monotonic clock, in nanoseconds. */
     public long nanoTime() {
         return nanoClock.getAsLong();
     }
 
-    /** Whether a member answers at the moment. */
+    /** Returns whether the session is connected to a responsive node. */
     public boolean isConnected() {
         Link current = link;
         return current != null && current.isReady();
     }
 
-    /** Returns the time without contact to the cluster, also through a read replica that is cut off; 0 while there is contact. */
+    /**
+     * Returns the time since the last contact with the cluster, or 0 while there is contact. A connection to an
+     * isolated read replica does not provide contact.
+     */
     public long silentNanos() {
         Link current = link;
         if (current != null && current.isReady()) return current.dataAgeNanos();
@@ -200,7 +203,7 @@ public final class Session implements AutoCloseable {
         nodes.prefer(name);
     }
 
-    /** The cluster this session is bound to, or null before the first answer. */
+    /** Returns the id of the session's server cluster, or null before the first response. */
     public @Nullable String clusterId() {
         return cluster.id();
     }
@@ -210,12 +213,12 @@ public final class Session implements AutoCloseable {
         return cluster.succeeds(earlierClusterId);
     }
 
-    /** Why there is no link, for people. */
+    /** Returns a readable description of why the session is disconnected. */
     public String trouble() {
         return trouble;
     }
 
-    /** Whether nothing but a ping can become due before {@link #onWork} says so. */
+    /** Returns whether only pings are scheduled. The callback of {@link #onWork} runs when that changes. */
     boolean isIdle() {
         Link current = link;
         if (current == null || !current.isReady() || !calls.isEmpty() || !ticking.isEmpty() || move.next() != null)
@@ -224,24 +227,27 @@ public final class Session implements AutoCloseable {
                 && streams.stream().allMatch(each -> each.openOn == current && each.allowsIdle());
     }
 
-    /** Whether the link has closed since the last tick. */
+    /** Returns whether the connection has closed since the last tick. */
     boolean isLost() {
         Link current = link;
         return current != null && current.isClosed();
     }
 
-    /** How long until a tick would do something about a missing link. */
+    /** Returns the time until the next connection attempt is due. */
     long dialInNanos() {
         if (link == null) return dialer.restNanos(nanoClock.getAsLong());
         return isLost() ? 0 : Long.MAX_VALUE;
     }
 
-    /** Sets who is told that the session may be idle no more. */
+    /** Sets the callback that runs when an idle session may have new work. */
     void onWork(Runnable told) {
         wake = told;
     }
 
-    /** Deadlines, retries, pings, reconnects; called by one thread, at least every 50 ms unless it is idle. */
+    /**
+     * Handles deadlines, retries, pings and reconnections. One thread must call this method at least every 50 ms,
+     * unless the session is idle.
+     */
     public void tick() {
         long now = nanoClock.getAsLong();
         keepLink(now);
@@ -318,8 +324,8 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * For a caller who cannot wait until a silent member counts as lost: when it gives no sign of life at once, others
-     * are asked beside it, and the first that answers takes its place.
+     * Speeds up failover for a caller that cannot wait for the heartbeat timeout. If the current node does not respond
+     * promptly, the session also tries other nodes and switches to the first that responds.
      */
     public void hurry() {
         Link current = link;
@@ -336,7 +342,7 @@ public final class Session implements AutoCloseable {
                 && now - doubtedNanos >= Dialer.SILENT_MILLIS * NANOS_PER_MILLI;
     }
 
-    /** What the members said of this client's credential, when that is why none is connected. */
+    /** Returns the authentication error, if the session is disconnected because the nodes refuse the token. */
     public Optional<AttuneException> refusal() {
         return isConnected() ? Optional.empty() : Optional.ofNullable(refusal);
     }

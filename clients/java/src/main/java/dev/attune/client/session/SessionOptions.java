@@ -5,18 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a session behaves.
+ * The settings of a session.
  *
- * @param endpoints WebSocket addresses of members, tried in turn from a random one
- * @param clusterId the only cluster to talk to, or null to take the first that answers (S5)
- * @param inFlightMax most unanswered calls; further ones fail with {@code OVERLOADED}; a power of two
- * @param queuedBytesMax most bytes waiting to be sent; further calls fail with {@code OVERLOADED}
- * @param reconnect delays between connection attempts
- * @param retry delays between attempts of a call that was certainly not carried out
- * @param silenceMillis a link on which something is waited for is given up when it stays silent this long in spite of
- *     a ping
- * @param idleMillis the same for a link on which nothing is waited for; pings go out after a third of it, which must be
- *     less than the time after which a member closes an idle connection
+ * @param endpoints the WebSocket addresses of the nodes, tried in order from a random start
+ * @param clusterId the only server cluster to accept, or null for the first that responds (guarantee S5)
+ * @param inFlightMax the limit on pending calls, a power of two. Further calls fail with {@code OVERLOADED}
+ * @param queuedBytesMax the limit on unsent bytes. Further calls fail with {@code OVERLOADED}
+ * @param reconnect the delays between connection attempts
+ * @param retry the delays between attempts of a call that was certainly not applied
+ * @param silenceMillis the heartbeat timeout while a response is pending
+ * @param idleMillis the heartbeat timeout of an idle connection. A ping is sent after a third of this time, which must
+ *     be shorter than the node's idle timeout
  */
 public record SessionOptions(
         List<URI> endpoints,
@@ -34,7 +33,7 @@ public record SessionOptions(
             throw new IllegalArgumentException("inFlightMax: " + inFlightMax + " (expected: a power of two)");
     }
 
-    /** Defaults for these members. */
+    /** Returns the default settings for these nodes. */
     public static SessionOptions of(List<URI> endpoints) {
         return new SessionOptions(
                 endpoints, null, 16 * 1024, 64L << 20, new Backoff(50, 5_000), new Backoff(10, 500), 3_000, 45_000);
@@ -45,7 +44,7 @@ public record SessionOptions(
                 endpoints, id, inFlightMax, queuedBytesMax, reconnect, retry, silenceMillis, idleMillis);
     }
 
-    /** The same with another time for links on which nothing is waited for. */
+    /** Returns a copy with another heartbeat timeout for idle connections. */
     public SessionOptions withIdleMillis(long millis) {
         return new SessionOptions(
                 endpoints, clusterId, inFlightMax, queuedBytesMax, reconnect, retry, silenceMillis, millis);

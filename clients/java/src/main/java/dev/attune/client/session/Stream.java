@@ -5,8 +5,8 @@ import dev.attune.model.session.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch or subscription: opened on the current link, and again on each later one, until it is closed. Frames arrive
- * on the link's thread, which must not be blocked.
+ * A watch or a subscription. The session reopens the stream after each reconnection, until the stream is closed. Frames
+ * arrive on the connection's thread, which must not be blocked.
  */
 public abstract class Stream {
     /** Held while a frame is delivered, so that a handover resumes the stream after that frame. Taken before the stream's own lock. */

@@ -3,7 +3,7 @@ package dev.attune.client.session;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The thread that steps a session: often while anything is under way, seldom while it only listens. */
+/** The timer thread of a session. It ticks often while work is in progress, and rarely while the session is idle. */
 public final class Ticker implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Ticker.class.getName());
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);

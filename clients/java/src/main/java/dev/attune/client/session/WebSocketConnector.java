@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Connections by WebSocket, through the proxy that Java is set to use. */
+/** Opens WebSocket connections, using the JVM's proxy settings. */
 public final class WebSocketConnector implements Connector {
     private final Dial dial;
     private final Supplier<@Nullable String> token;
@@ -32,9 +32,11 @@ public final class WebSocketConnector implements Connector {
     });
 
     /**
-     * @param token the bearer credential, asked for each connection; null for none
-     * @param timeout how long a connection attempt may take
-     * @param tls null for the JDK's default trust
+     * Creates a connector.
+     *
+     * @param token supplies the bearer token for each connection; null for none
+     * @param timeout the timeout of a connection attempt
+     * @param tls the TLS context; null for the JDK's default
      */
     public WebSocketConnector(Supplier<@Nullable String> token, Duration timeout, @Nullable SSLContext tls) {
         List<String> subprotocols = SessionProtocol.SUBPROTOCOLS;
@@ -48,7 +50,7 @@ public final class WebSocketConnector implements Connector {
         this.token = token;
     }
 
-    /** With a credential that stays the same. */
+    /** Creates a connector with a fixed token. */
     public WebSocketConnector(@Nullable String token, Duration timeout, @Nullable SSLContext tls) {
         this(() -> token, timeout, tls);
     }

@@ -50,7 +50,7 @@ public final class Signals {
     /** Sends measurements. Internal. */
     @FunctionalInterface
     public interface Voice {
-        /** Returns whether there was a connection to send them on. */
+        /** Sends a report. Returns false if the client is disconnected. */
         boolean tell(List<Measurement> measurements, List<LogLine> lines);
     }
 
@@ -86,7 +86,7 @@ public final class Signals {
         if (meters.size() < METERS_MAX || meters.containsKey(id)) meters.put(id, level);
     }
 
-    /** Adds the measurements of another library to each report. Run the result to remove the source. */
+    /** Adds the measurements of another library to each report. Returns a {@code Runnable} that removes the source. */
     public Runnable source(SignalSource source) {
         sources.add(source);
         return () -> sources.remove(source);
@@ -106,7 +106,7 @@ public final class Signals {
 
     /**
      * Reports a log line. The server counts lines by level and by template. When the queue is full, new lines are
-     * dropped, errors last.
+     * dropped. Errors are the last to be dropped.
      */
     public void log(String level, String text) {
         LogLine line = new LogLine(0, level, text);

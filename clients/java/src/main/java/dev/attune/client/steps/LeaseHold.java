@@ -1,9 +1,11 @@
 package dev.attune.client.steps;
 
 /**
- * When a lease is to be renewed, three times within its time, and when it counts as lost: when no renewal sent within
- * that time was answered, because the centre may then have ended it. Times are of any clock that does not go back; what
- * counts is when a request was sent, for the centre cannot have given time before. Safe to share between threads.
+ * Decides when to renew a lease and when the lease is lost. A lease is renewed three times per TTL. It is lost if no
+ * renewal sent during the last TTL has been acknowledged, because the server may have expired it.
+ *
+ * <p>The TTL is measured from the time a request was sent, because the server cannot have extended the lease earlier.
+ * All times must come from one monotonic clock. Thread-safe.
  */
 public final class LeaseHold {
     private static final int RENEWALS = 3;
@@ -13,18 +15,20 @@ public final class LeaseHold {
     private long renewedNanos;
     private boolean underWay;
 
-    /** What is to be done now. */
+    /** The caller's next action. */
     public enum Next {
         NOTHING,
-        /** Send a renewal, then say {@link LeaseHold#answered} or {@link LeaseHold#unanswered}. */
+        /** Send a renewal, then call {@link LeaseHold#answered} or {@link LeaseHold#unanswered}. */
         RENEW,
-        /** Let go of whatever is held by it. */
+        /** Stop using everything that depends on the lease. */
         LOST
     }
 
     /**
-     * @param ttlNanos the lease's time
-     * @param grantedNanos when the grant was sent
+     * Starts tracking a lease.
+     *
+     * @param ttlNanos the TTL of the lease
+     * @param grantedNanos the time at which the grant request was sent
      */
     public LeaseHold(long ttlNanos, long grantedNanos) {
         if (ttlNanos < 1) throw new IllegalArgumentException("ttlNanos: " + ttlNanos + " (expected: >= 1)");
@@ -33,7 +37,7 @@ public final class LeaseHold {
         renewedNanos = grantedNanos;
     }
 
-    /** To be called several times within the lease's time. */
+    /** Returns the next action. Call this method several times per TTL. */
     public synchronized Next tick(long nowNanos) {
         if (!holds(nowNanos)) return Next.LOST;
         if (underWay || nowNanos - renewedNanos < ttlNanos / RENEWALS) return Next.NOTHING;
@@ -42,18 +46,18 @@ public final class LeaseHold {
         return Next.RENEW;
     }
 
-    /** The renewal that was sent at {@code sentNanos} succeeded. */
+    /** Records the success of the renewal that was sent at {@code sentNanos}. */
     public synchronized void answered(long sentNanos) {
         underWay = false;
         if (sentNanos - confirmedNanos > 0) confirmedNanos = sentNanos;
     }
 
-    /** The renewal under way failed; the next one comes in its time. */
+    /** Records that the pending renewal failed. The next renewal stays on schedule. */
     public synchronized void unanswered() {
         underWay = false;
     }
 
-    /** Whether the centre certainly still has the lease, unless somebody revoked it. */
+    /** Returns whether the lease has certainly not expired. It may still have been revoked. */
     public synchronized boolean holds(long nowNanos) {
         return nowNanos - confirmedNanos < ttlNanos;
     }

@@ -6,39 +6,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a watch is: behind everything that was handed on, however often its stream was opened. The events of a revision
- * are handed on together, once all of them have come (W2, W4, W5). One thread at a time.
+ * The position of a watch, which is preserved across reconnections. The events of a revision are delivered together,
+ * after all of them have arrived (guarantees W2, W4, W5). Not thread-safe.
  */
 public final class WatchCursor {
     private final List<Event> parts = new ArrayList<>();
     private long next;
     private long partRevision;
 
-    /** @param from the first revision wanted */
+    /** Creates a cursor that starts at revision {@code from}. */
     public WatchCursor(long from) {
         next = from;
     }
 
-    /** The revision to open the stream at. */
+    /** Returns the revision at which to open the stream. */
     public long next() {
         return next;
     }
 
-    /** A stream begins at {@link #next}: of a revision that had not come whole, all comes again. */
+    /** Records that a stream was opened at {@link #next}. The node resends all events of an incomplete revision. */
     public void opened() {
         parts.clear();
     }
 
-    /** Everything up to {@code revision} has come. A mark may be older than what came before it. */
+    /**
+     * Records that all events up to {@code revision} have arrived. The revision may be older than the cursor's
+     * position.
+     */
     public void progressed(long revision) {
         if (revision >= next) next = revision + 1;
     }
 
     /**
-     * Takes events of one revision.
+     * Adds events of one revision.
      *
-     * @param last whether they are the last of it
-     * @return all events of the revision when it is whole; null when more is to come, or it was handed on before
+     * @param last whether these events complete the revision
+     * @return all events of the revision; null if the revision is incomplete or was already delivered
      */
     public @Nullable List<Event> took(long revision, List<Event> events, boolean last) {
         if (revision < next) return null;

@@ -22,12 +22,12 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How WebSockets are opened. Safe for all threads.
+ * Opens WebSocket connections. Thread-safe.
  *
- * @param timeout for all steps together, except that looking up a name cannot be cut short
- * @param trust null for the JDK's default
- * @param proxies the first one that it selects is used (HTTP or SOCKS 5); null for none
- * @param workers gives a thread at once, for a listener that may block
+ * @param timeout the timeout of all steps together. It cannot interrupt a DNS lookup
+ * @param trust the TLS context; null for the JDK's default
+ * @param proxies selects an HTTP or SOCKS 5 proxy, of which the first is used; null for none
+ * @param workers runs listeners that may block, and must start each task immediately
  */
 public record Dial(
         Duration timeout,
@@ -40,11 +40,11 @@ public record Dial(
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /**
-     * Blocks until the server has agreed.
+     * Connects, and blocks until the WebSocket handshake is complete.
      *
-     * @param endpoint {@code ws} or {@code wss}, with a port
-     * @param authorization the value of that header, in printable ASCII; null for none
-     * @throws NotUpgradedException when the server answers something else
+     * @param endpoint a {@code ws} or {@code wss} URI with a port
+     * @param authorization the value of the Authorization header, in printable ASCII; null for none
+     * @throws NotUpgradedException if the server refuses the upgrade
      */
     public WebSocket open(URI endpoint, @Nullable String authorization, WebSocket.Listener listener)
             throws IOException {

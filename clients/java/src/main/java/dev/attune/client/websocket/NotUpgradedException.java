@@ -2,7 +2,7 @@ package dev.attune.client.websocket;
 
 import java.io.IOException;
 
-/** The server has answered, with another status than 101. */
+/** Thrown when the server responds to the handshake with a status other than 101. */
 public final class NotUpgradedException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -15,9 +15,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open connection. Waking a thread costs more than a message does, so none is woken to pass one on: whoever sends writes, and
- * whoever waits for the socket calls the listener. That is the {@link SocketThread} while the listener cannot block, and else a worker,
- * which keeps the socket to itself until it has not been needed for a moment. Safe for all threads.
+ * An open WebSocket connection. Thread-safe.
+ *
+ * <p>Waking a thread costs more than handling a message, so messages are not passed between threads. The sending thread
+ * writes to the socket, and the reading thread calls the listener. If the listener cannot block, the
+ * {@link SocketThread} reads. Otherwise a worker thread takes over the socket until the worker has been idle for a
+ * moment.
  */
 public final class WebSocket {
     private static final long KEEP_MILLIS = 20;
@@ -35,22 +38,25 @@ public final class WebSocket {
     // Where a worker waits.
     private volatile @Nullable Selector own;
 
-    /** Called by one thread at a time, except that a sender may be the one to see the end. */
+    /**
+     * Receives the events of a connection, on one thread at a time. As an exception, a sending thread may report that
+     * the connection has closed.
+     */
     public interface Listener {
-        /** Whether what has arrived so far may run code that blocks. */
+        /** Returns whether handling the received data may block. */
         boolean mayBlock();
 
         /** Reports that bytes arrived, which may be only a part of a message. Must not block. */
         default void bytesArrived() {}
 
-        /** The bytes are the listener's only during the call. */
+        /** Handles a message. The bytes are valid only during the call. */
         void message(byte[] bytes, int offset, int length);
 
-        /** Said once, unless {@link #close} came first. */
+        /** Reports that the connection has closed. Called once, unless {@link #close} was called first. */
         void closed(String reason);
     }
 
-    /** A connection to which the server has agreed, with what came behind its answer. */
+    /** A connection after a successful handshake, with any bytes that followed the server's response. */
     record Agreed(SocketChannel channel, Wire wire, FrameReader frames, String subprotocol) {}
 
     WebSocket(Agreed agreed, Listener listener, Executor workers, RandomGenerator masks) throws IOException {
@@ -64,17 +70,20 @@ public final class WebSocket {
         this.shared = SocketThread.OF_PROCESS.add(channel, events);
     }
 
-    /** The one that the server chose; empty for none. */
+    /** Returns the subprotocol that the server chose; empty for none. */
     public String subprotocol() {
         return subprotocol;
     }
 
-    /** Lets messages come to the listener. Called once, by a thread that may serve as the first worker. */
+    /**
+     * Starts delivering messages to the listener. Call this method once. The calling thread may become the first
+     * worker.
+     */
     public void listen() {
         work();
     }
 
-    /** Sends a binary message and never waits. Not called again before the future has completed. */
+    /** Sends a binary message without blocking. Do not send again until the future has completed. */
     public CompletableFuture<?> send(ByteBuffer message) {
         try {
             return writer.send(message);
@@ -84,7 +93,7 @@ public final class WebSocket {
         }
     }
 
-    /** Closes at once. Sends a Close frame if the socket takes it, and does not wait for the server's. */
+    /** Closes the connection immediately. Sends a Close frame if that does not block, and does not wait for a response. */
     public void close() {
         if (closed.compareAndSet(false, true)) release();
     }

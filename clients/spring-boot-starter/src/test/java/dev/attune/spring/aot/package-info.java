@@ -1,3 +1,3 @@
-/** An application whose beans are generated when it is built. */
+/** A test application for Spring's ahead-of-time (AOT) processing. */
 @org.jspecify.annotations.NullMarked
 package dev.attune.spring.aot;

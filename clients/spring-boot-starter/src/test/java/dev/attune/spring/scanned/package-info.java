@@ -1,4 +1,4 @@
-/** Properties classes that are found by a scan. */
+/** Properties classes for tests of {@code @ConfigurationPropertiesScan}. */
 @NullMarked
 package dev.attune.spring.scanned;
 

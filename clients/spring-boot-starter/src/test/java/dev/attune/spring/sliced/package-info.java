@@ -1,4 +1,4 @@
-/** An application for the test of a slice. */
+/** A test application for the {@code @AttuneConfigTest} slice. */
 @NullMarked
 package dev.attune.spring.sliced;
 

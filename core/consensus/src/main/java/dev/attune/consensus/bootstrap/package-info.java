@@ -1,7 +1,7 @@
 /**
- * Decides whether a member with an empty disk is new or has lost its data. The member does not vote until its peers
- * have settled this (docs/decisions/0030). {@link dev.attune.consensus.bootstrap.PeerDiskRegistry} and
- * {@link dev.attune.consensus.bootstrap.FirstVote} hold the rules, without clocks, threads or files.
+ * Decides whether a member with an empty disk is new or has lost its data. The member does not vote until the responses
+ * of its peers show which case applies (docs/decisions/0030). {@link dev.attune.consensus.bootstrap.PeerDiskRegistry}
+ * and {@link dev.attune.consensus.bootstrap.FirstVote} hold the rules, without clocks, threads or files.
  */
 @NullMarked
 package dev.attune.consensus.bootstrap;

@@ -1,4 +1,4 @@
-/** Rollouts. */
+/** The request and response bodies of the rollout routes. */
 @NullMarked
 package dev.attune.api.rollouts;
 

@@ -1,4 +1,7 @@
-/** Metrics, logs, alerts and deployments. {@code since} is the time from which the leader has data of the application. */
+/**
+ * Metrics, logs, alerts and deployments. The field {@code since} is the time at which the leader's data for the
+ * application begins.
+ */
 @NullMarked
 package dev.attune.api.signals;
 

@@ -1,4 +1,7 @@
-/** JSON Schema over files of every format that has keys. Pure: nothing is fetched, patterns run in linear time. */
+/**
+ * Validates files against a JSON Schema, in every format that has keys. Pure: remote schemas are never fetched. Regular
+ * expressions run in linear time.
+ */
 @NullMarked
 package dev.attune.config.schema;
 

@@ -1,4 +1,7 @@
-/** Decides which directives a node sends to its instances, and which responses it stores. Pure. */
+/**
+ * Decides which directives (rollout instructions) a node sends to its instances, and which responses the node stores.
+ * Pure.
+ */
 @NullMarked
 package dev.attune.rollout.agent;
 

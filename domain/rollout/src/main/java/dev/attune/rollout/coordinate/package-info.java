@@ -1,4 +1,4 @@
-/** The rollout state machine: a pure step from the stored state to the next transition. */
+/** The rollout state machine. A pure function computes the next transition from the stored state. */
 @NullMarked
 package dev.attune.rollout.coordinate;
 

@@ -1,4 +1,7 @@
-/** The plan of a rollout: files, strategy and limits. Only the releases that it replaces change after creation. */
+/**
+ * The plan of a rollout: files, strategy and limits. After the plan is created, only one part can change: the list of
+ * releases that the rollout replaces.
+ */
 @NullMarked
 package dev.attune.rollout.plan;
 

@@ -1,4 +1,7 @@
-/** The decision of one policy tick, recorded so that it can be replayed exactly and explained. */
+/**
+ * The decision that results from one evaluation (tick) of a policy. Decisions are recorded so that they can be replayed
+ * exactly and explained.
+ */
 @NullMarked
 package dev.attune.tuning.decision;
 

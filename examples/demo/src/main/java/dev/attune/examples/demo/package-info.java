@@ -1,4 +1,7 @@
-/** A demonstration: a cluster and three instances of the sample service, each a process of its own. */
+/**
+ * The program behind {@code attune demo}. It starts a cluster and three instances of the sample service as separate
+ * processes.
+ */
 @NullMarked
 package dev.attune.examples.demo;
 

@@ -1,4 +1,4 @@
-/** A sample Spring Boot service that follows its configuration. */
+/** A sample Spring Boot service that applies configuration changes while it runs. */
 @NullMarked
 package dev.attune.examples.orders;
 

@@ -1,6 +1,7 @@
 /**
  * Evaluates the stages of guarded rollouts by comparing the metrics of instances with and without the release. The
- * baseline excludes the periods of other rollouts, and log lines that only canaries wrote.
+ * baseline for the comparison omits the periods in which other rollouts ran. It also omits log lines that only canary
+ * instances wrote.
  */
 @NullMarked
 package dev.attune.autopilot.verdicts;

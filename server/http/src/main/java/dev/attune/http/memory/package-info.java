@@ -1,4 +1,7 @@
-/** The memory budget of a node. All memory that it holds for callers counts against a share of the heap. */
+/**
+ * The memory budget of a node. It limits the memory that the node holds for all callers together to a share of the
+ * heap.
+ */
 @NullMarked
 package dev.attune.http.memory;
 

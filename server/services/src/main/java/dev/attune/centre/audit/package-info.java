@@ -1,4 +1,7 @@
-/** The audit log. Records are written with each change, chained afterwards, listed and verified. */
+/**
+ * The audit log. Each change writes an audit record, which is added to a hash chain afterwards. This package also lists
+ * and verifies the records.
+ */
 @NullMarked
 package dev.attune.centre.audit;
 

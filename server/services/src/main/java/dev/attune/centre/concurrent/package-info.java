@@ -1,4 +1,4 @@
-/** Serial execution on shared threads, and watches that feed it. */
+/** Runs tasks in order on shared threads, and delivers watch events as such tasks. */
 @NullMarked
 package dev.attune.centre.concurrent;
 

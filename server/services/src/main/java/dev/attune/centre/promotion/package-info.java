@@ -1,4 +1,7 @@
-/** Compares environments and promotes differences. A promotion is a change request, so it passes the release gate. */
+/**
+ * Compares environments and copies differences from one to the other. A promotion is a change request, so the target's
+ * approvals and freeze windows apply.
+ */
 @NullMarked
 package dev.attune.centre.promotion;
 

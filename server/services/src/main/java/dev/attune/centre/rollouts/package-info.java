@@ -1,11 +1,14 @@
 /**
  * Executes rollouts.
  *
- * <p>A rollout writes its releases and its record, and locks the pointer of each file. On every node,
- * {@link dev.attune.centre.rollouts.RolloutNode} watches the records. {@code RolloutAgent} sends directives on the
- * node's subscriptions and writes the responses in batches. On the leader, {@code RolloutController} executes the steps
- * of {@code Coordinator}, each as a transaction that compares the record. The switch moves the pointers, so it reaches
- * instances as an ordinary update. {@code PhaseDirectives} defines the directives of each phase.
+ * <p>A rollout starts by storing its new releases and a record of its state. It also locks the pointer of each file,
+ * which is the key that names the current release. On every node, {@link dev.attune.centre.rollouts.RolloutNode}
+ * watches the rollout records. {@code RolloutAgent} sends instructions (directives) to the node's instances and stores
+ * their responses in batches. {@code PhaseDirectives} defines the directives of each phase.
+ *
+ * <p>On the leader, {@code RolloutController} executes the steps of {@code Coordinator}. Each step is a transaction
+ * that fails if the record has changed. To activate the new releases, a step moves the pointers, so instances receive
+ * an ordinary update.
  */
 @NullMarked
 package dev.attune.centre.rollouts;

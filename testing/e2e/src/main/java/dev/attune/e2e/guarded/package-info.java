@@ -1,4 +1,4 @@
-/** Guarded rollouts over real instances of the sample service, under real requests. */
+/** Runs guarded rollouts on real instances of the sample service, under HTTP load. */
 @NullMarked
 package dev.attune.e2e.guarded;
 

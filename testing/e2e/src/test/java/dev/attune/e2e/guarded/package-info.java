@@ -1,4 +1,4 @@
-/** Guarded rollouts over real processes. */
+/** Tests of guarded rollouts on real processes. */
 @NullMarked
 package dev.attune.e2e.guarded;
 

@@ -1,4 +1,4 @@
-/** The JSON Lines form of histories. */
+/** Tests of the JSON Lines format of histories. */
 @NullMarked
 package dev.attune.e2e.history;
 

@@ -1,4 +1,4 @@
-/** Fleets of SDK instances in processes of their own, for tests of rollouts. */
+/** Tests of rollouts, with many SDK instances in separate processes. */
 @NullMarked
 package dev.attune.e2e.rollout;
 

@@ -1,4 +1,4 @@
-/** A blocking HTTP client for the REST API of a node. */
+/** An HTTP client for tests and benchmarks, and a server that records the requests it receives. */
 @NullMarked
 package dev.attune.harness.rest;
 

@@ -1,4 +1,4 @@
-/** Virtual time. */
+/** Tests of virtual time. */
 @NullMarked
 package dev.attune.simulator.time;
 

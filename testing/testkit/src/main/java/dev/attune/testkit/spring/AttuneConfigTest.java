@@ -10,9 +10,9 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * A test slice that checks whether the configuration binds, validates and follows releases. It starts only the
- * application's {@code @ConfigurationProperties} classes, and no web server. It uses the server of {@link AttuneTest},
- * with the same restrictions.
+ * A test slice that checks whether the configuration binds, passes validation and is updated by new releases. It starts
+ * only the application's {@code @ConfigurationProperties} classes, and no web server. It uses the server of
+ * {@link AttuneTest}, with the same restrictions.
  *
  * <p>The classes are found if the application has {@code @ConfigurationPropertiesScan}. Otherwise name a class in
  * {@link #classes} that has {@code @EnableConfigurationProperties} or {@code @Import} for them.
@@ -24,7 +24,7 @@ import org.springframework.core.annotation.AliasFor;
 @ImportAutoConfiguration
 @AttuneTest
 public @interface AttuneConfigTest {
-    /** The environment of the files, which the application reads. */
+    /** The environment that the files are published to and that the application reads. */
     @AliasFor(annotation = AttuneTest.class)
     String environment() default "test";
 

@@ -23,7 +23,7 @@ import org.springframework.test.annotation.DirtiesContext;
 @ExtendWith({AttuneExtension.class, AttuneTestExtension.class})
 @DirtiesContext
 public @interface AttuneTest {
-    /** The environment of the files, which the application reads. */
+    /** The environment that the files are published to and that the application reads. */
     String environment() default "test";
 
     /** The files to publish before the application starts. */

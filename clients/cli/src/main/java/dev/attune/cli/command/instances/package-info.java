@@ -1,4 +1,4 @@
-/** Commands that list instances or read configuration as an instance does. */
+/** Commands that list instances, or that read the configuration from an instance's point of view. */
 @NullMarked
 package dev.attune.cli.command.instances;
 

@@ -1,6 +1,6 @@
 /**
- * The pure Multi-Paxos core: {@code step(input)} returns effects. A real or simulated host supplies time and
- * randomness, and performs all I/O.
+ * The pure Multi-Paxos core. {@code step(input)} returns the actions to perform, such as messages to send. The caller,
+ * a node or the simulator, supplies time and randomness and performs all I/O.
  */
 @NullMarked
 package dev.attune.consensus.paxos.core;

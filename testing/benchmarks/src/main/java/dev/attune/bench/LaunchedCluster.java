@@ -1,5 +1,6 @@
 package dev.attune.bench;
 
+import dev.attune.harness.process.FileTrees;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.client.AttuneClient;
 import dev.attune.harness.node.ServerCluster;
@@ -145,9 +146,6 @@ final class LaunchedCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         nodes.forEach(ServerProcess::kill);
-        if (!delete) return;
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path each : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
-        }
+        if (delete) FileTrees.delete(directory);
     }
 }

@@ -7,8 +7,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One connection that is asked one thing at a time and costs next to nothing, so that on a small machine the load leaves
- * the processor to what is measured. HTTP/1.1 without redirects. One thread.
+ * A minimal HTTP/1.1 connection for generating load: one request at a time, without redirects. Unlike the REST client of
+ * the harness, it takes almost no CPU time from the measured server. Not thread-safe.
  */
 final class PlainHttp implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 30_000;

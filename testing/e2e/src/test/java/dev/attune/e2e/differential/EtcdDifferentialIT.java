@@ -1,5 +1,6 @@
 package dev.attune.e2e.differential;
 
+import dev.attune.harness.process.FileTrees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -44,9 +45,7 @@ class EtcdDifferentialIT {
         try {
             compare(directory);
         } finally {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
-            }
+            FileTrees.delete(directory);
         }
     }
 

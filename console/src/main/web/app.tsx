@@ -3,10 +3,10 @@ import { render } from "preact";
 import { followChanges } from "./api/events";
 import { Frame } from "./frame/frame";
 import { Session, logInFromAddress } from "./frame/session";
-import { followLinks } from "./parts/here";
-import { onPreference } from "./parts/preferences";
+import { followLinks } from "./components/here";
+import { onPreference } from "./components/preferences";
 import { watchDrafts } from "./release/drafts";
-import { loadServerMessages } from "./words/server";
+import { loadServerMessages } from "./i18n/server";
 
 followLinks();
 watchDrafts();

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { render } from "preact-render-to-string";
 import { checkPermission, currentUser } from "../../main/web/api/rights";
 import { findGuardLimit } from "../../main/web/pages/rollout/guards";
-import { ContentDiff } from "../../main/web/parts/difference";
-import { FileStatuses, UnreachableNotices } from "../../main/web/parts/instances";
+import { ContentDiff } from "../../main/web/components/difference";
+import { FileStatuses, UnreachableNotices } from "../../main/web/components/instances";
 import { Button } from "../../main/web/ui/button";
 import { Table } from "../../main/web/ui/table";
 

@@ -1,8 +1,8 @@
 import { deepEqual, equal } from "node:assert/strict";
 import { test } from "node:test";
-import { preferences } from "../../main/web/parts/preferences";
-import { loadServerMessages, localize } from "../../main/web/words/server";
-import { catalog, toChinese } from "../../main/web/words/server/zh";
+import { preferences } from "../../main/web/components/preferences";
+import { loadServerMessages, localize } from "../../main/web/i18n/server";
+import { catalog, toChinese } from "../../main/web/i18n/server/zh";
 
 test("every template is recognized and keeps all its arguments", () => {
   const wrong = Object.keys(catalog)

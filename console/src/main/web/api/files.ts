@@ -1,8 +1,8 @@
 import type { JsonDraftRequest, JsonDraftResponse } from "./generated";
 import { useMemo } from "preact/hooks";
-import { at } from "../parts/here";
+import { at } from "../components/here";
 import { decodeContent, fromContentBody, toContentBody, type Content } from "../text/content";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { api, call, read, readIfExists } from "./http";
 import { useReading, type Live } from "./live";
 import type { Coordinate, FileView, ListedFile } from "./types";

@@ -1,4 +1,4 @@
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { api, read } from "./http";
 import { useReading, type Live } from "./live";
 import { isSilent, spareNodes } from "./members";

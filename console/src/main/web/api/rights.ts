@@ -1,5 +1,5 @@
 import { Store } from "../ui/store";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import type { Coordinate } from "./types";
 
 export const VERBS = ["read", "read-secret", "report", "edit", "release", "approve", "rollback", "admin"] as const;

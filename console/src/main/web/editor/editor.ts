@@ -15,7 +15,7 @@ import {
 import type { Check } from "../api/types";
 import { restoreLineEnds } from "../text/line-ends";
 import type { KnownKey } from "../text/schema";
-import { localize } from "../words/server";
+import { localize } from "../i18n/server";
 import { completion } from "./complete";
 import { compareWith, difference } from "./difference";
 import { languageOf } from "./language";

@@ -2,14 +2,14 @@ import { useState } from "preact/hooks";
 import { api, call } from "../api/http";
 import { ONCE, useLive } from "../api/live";
 import { currentUser } from "../api/rights";
-import { at } from "../parts/here";
-import { prefer, preferences } from "../parts/preferences";
+import { at } from "../components/here";
+import { prefer, preferences } from "../components/preferences";
 import { discardAllDrafts, useDrafts } from "../release/drafts";
 import { Button } from "../ui/button";
 import { Dialog, confirmAction } from "../ui/dialog";
 import { Checkbox, Select } from "../ui/fields";
 import { Time } from "../ui/time";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 /** The user's session and preferences. */
 export function AccountDialog() {

@@ -1,4 +1,4 @@
-import { at } from "../parts/here";
+import { at } from "../components/here";
 
 export function Brand() {
   return (

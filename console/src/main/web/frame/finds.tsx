@@ -2,9 +2,9 @@ import type { ComponentChildren } from "preact";
 import type { Environment, Estate } from "../api/estate";
 import type { SearchableFile } from "../api/names";
 import type { Coordinate, Hit } from "../api/types";
-import { at } from "../parts/here";
-import { rolloutStatus } from "../parts/rollouts";
-import { t } from "../words/words";
+import { at } from "../components/here";
+import { rolloutStatus } from "../components/rollouts";
+import { t } from "../i18n/words";
 import { listNavigation } from "./navigation";
 
 const NAMES_MAX = 20;

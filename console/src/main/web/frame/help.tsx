@@ -1,6 +1,6 @@
 import { Dialog } from "../ui/dialog";
 import { Table } from "../ui/table";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 export function ShortcutHelp() {
   return (

@@ -2,13 +2,13 @@ import { api } from "../api/http";
 import { mutate, useLive } from "../api/live";
 import { checkAdministrator, checkPermission } from "../api/rights";
 import type { TuningPause } from "../api/types";
-import { EnvironmentName, useEnvironmentNames } from "../parts/environment";
+import { EnvironmentName, useEnvironmentNames } from "../components/environment";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Table } from "../ui/table";
 import { Ago } from "../ui/time";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 const usePauses = () => useLive<{ off: TuningPause[] }>(api`tune/kill-switch`, {}, 10);
 

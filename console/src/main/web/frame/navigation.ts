@@ -1,7 +1,7 @@
 import type { Estate } from "../api/estate";
-import { at, type Here } from "../parts/here";
+import { at, type Here } from "../components/here";
 import type { IconName } from "../ui/icon";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 export interface NavigationLink {
   icon: IconName;

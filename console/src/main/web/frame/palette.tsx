@@ -3,10 +3,10 @@ import { useEstate, type Environment } from "../api/estate";
 import { Problem, api, read, type Query } from "../api/http";
 import { useNames } from "../api/names";
 import type { Hit } from "../api/types";
-import { at, go } from "../parts/here";
+import { at, go } from "../components/here";
 import { Dialog } from "../ui/dialog";
 import { ErrorNotice } from "../ui/shown";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { findsHere, ofFile } from "./finds";
 
 const PAUSE_MILLIS = 80;

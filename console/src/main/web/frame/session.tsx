@@ -9,7 +9,7 @@ import { Dialog } from "../ui/dialog";
 import { Field } from "../ui/fields";
 import { Form, FormValues } from "../ui/form";
 import { ErrorNotice } from "../ui/shown";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { Brand } from "./brand";
 import { beginLogin, finishLogin, provider } from "./login";
 

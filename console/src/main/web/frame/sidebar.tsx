@@ -1,11 +1,11 @@
 import { useEnvironments, useEstate } from "../api/estate";
-import { EnvironmentName, environmentTone, useEnvironmentNames } from "../parts/environment";
-import { at, go, type Here } from "../parts/here";
-import { prefer } from "../parts/preferences";
+import { EnvironmentName, environmentTone, useEnvironmentNames } from "../components/environment";
+import { at, go, type Here } from "../components/here";
+import { prefer } from "../components/preferences";
 import { Icon } from "../ui/icon";
 import { Menu } from "../ui/menu";
 import { Count } from "../ui/status";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { Brand } from "./brand";
 import { KillSwitch } from "./kill-switch";
 import { findSection, listNavigation } from "./navigation";

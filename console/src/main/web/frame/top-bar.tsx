@@ -1,15 +1,15 @@
 import { useEstate } from "../api/estate";
 import { useHealth } from "../api/health";
 import { currentUser } from "../api/rights";
-import { environmentTone } from "../parts/environment";
-import { at } from "../parts/here";
-import { useKeys } from "../parts/keys";
-import { prefer, preferences } from "../parts/preferences";
+import { environmentTone } from "../components/environment";
+import { at } from "../components/here";
+import { useKeys } from "../components/keys";
+import { prefer, preferences } from "../components/preferences";
 import { closeDialog, openDialog } from "../ui/dialog";
 import { Icon } from "../ui/icon";
 import { Pill } from "../ui/status";
 import { offset } from "../ui/time";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { AccountDialog } from "./account";
 import { Palette } from "./palette";
 

@@ -11,8 +11,8 @@ import { Page } from "../ui/page";
 import { Shown } from "../ui/shown";
 import { Notice, Pill } from "../ui/status";
 import { Table } from "../ui/table";
-import { localize } from "../words/server";
-import { t } from "../words/words";
+import { localize } from "../i18n/server";
+import { t } from "../i18n/words";
 
 const FREE_DISK_WARNING = 0.15;
 

@@ -1,11 +1,11 @@
 import { useEffect } from "preact/hooks";
 import { withQuery } from "../api/http";
-import { at, go, type Here } from "../parts/here";
-import { Instances } from "../parts/instances";
+import { at, go, type Here } from "../components/here";
+import { Instances } from "../components/instances";
 import { Button } from "../ui/button";
 import { Empty } from "../ui/card";
 import { Page } from "../ui/page";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { AccessPage } from "./admin/access";
 import { AuditPage } from "./admin/audit";
 import { NotificationsPage } from "./admin/notifications";

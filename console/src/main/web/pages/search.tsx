@@ -2,15 +2,15 @@ import { fileLabel } from "../api/files";
 import { api } from "../api/http";
 import { useLive } from "../api/live";
 import type { Hit } from "../api/types";
-import { EnvironmentName } from "../parts/environment";
-import { at, setQuery } from "../parts/here";
+import { EnvironmentName } from "../components/environment";
+import { at, setQuery } from "../components/here";
 import { Card } from "../ui/card";
 import { Field } from "../ui/fields";
 import { Page } from "../ui/page";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
 import { Table } from "../ui/table";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 export function SearchPage({ query }: { query: URLSearchParams }) {
   const q = query.get("q") ?? "";

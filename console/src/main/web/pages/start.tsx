@@ -4,10 +4,10 @@ import { useLive } from "../api/live";
 import type { FileSummary } from "../api/names";
 import { checkPermission } from "../api/rights";
 import type { InstancePage } from "../api/types";
-import { ConnectGuide } from "../parts/connect";
-import { at, go } from "../parts/here";
-import { nameRules } from "../parts/new-file";
-import { prefer } from "../parts/preferences";
+import { ConnectGuide } from "../components/connect";
+import { at, go } from "../components/here";
+import { nameRules } from "../components/new-file";
+import { prefer } from "../components/preferences";
 import { DEFAULT_PLAN } from "../release/plan";
 import { startRollout, toFileEdit } from "../release/submit";
 import { Button } from "../ui/button";
@@ -17,7 +17,7 @@ import { Form, FormValues } from "../ui/form";
 import { Page } from "../ui/page";
 import { Shown } from "../ui/shown";
 import { Pill } from "../ui/status";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 /** Leads from an empty server to a file, a connected application and a first change. */
 export function StartPage({ env }: { env: string }) {

@@ -1,11 +1,11 @@
 import { fileLabel, type Version } from "../api/files";
 import { currentUser } from "../api/rights";
 import type { Coordinate } from "../api/types";
-import { at, go } from "../parts/here";
+import { at, go } from "../components/here";
 import { isSameContent, type Content } from "../text/content";
 import { confirmAction } from "../ui/dialog";
 import { Store, useStore } from "../ui/store";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 /** Unreleased content of a file. */
 export interface Draft {

@@ -4,7 +4,7 @@ import { call, invalidInput } from "../api/http";
 import { ONCE, useReading, type Live } from "../api/live";
 import type { Check, Coordinate } from "../api/types";
 import { encodeContent, isSameContent, type Content } from "../text/content";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { discardDraft, findDraft, saveDraft, useDrafts, type Draft } from "./drafts";
 
 /** The editing state of one open file. */

@@ -8,7 +8,7 @@ import { Button } from "../ui/button";
 import { FormDialog, openDialog } from "../ui/dialog";
 import { Checkbox } from "../ui/fields";
 import { Notice } from "../ui/status";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { findDraft, saveDraft, type Draft } from "./drafts";
 import type { Editing } from "./editing";
 import { findKeyConflicts, keepEntries } from "./key-conflicts";

@@ -1,5 +1,5 @@
 import type { RolloutRequest } from "../api/types";
-import { t, translate } from "../words/words";
+import { t, translate } from "../i18n/words";
 
 /** Shows every setting of a planned rollout, because an approval covers them all. */
 export function PlanSummary({ rollout }: { rollout: RolloutRequest }) {

@@ -1,11 +1,11 @@
 import { invalidInput } from "../api/http";
 import type { ChangeDetails, Check, Coordinate, RolloutRequest } from "../api/types";
-import { useSuggestedExpressions } from "../parts/metrics";
-import { useRolloutOf } from "../parts/rollouts";
+import { useSuggestedExpressions } from "../components/metrics";
+import { useRolloutOf } from "../components/rollouts";
 import { Segments } from "../ui/button";
 import { Checkbox, Field, ListEditor, RowInput, Select } from "../ui/fields";
 import { formatLocalTime, parseLocalTime, zoneName } from "../ui/time";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { PlanSummary } from "./plan-summary";
 
 /** How a release reaches the instances. Numbers are kept as the user typed them. */

@@ -1,13 +1,13 @@
 import type { Live } from "../api/live";
 import type { Check } from "../api/types";
-import { at, go } from "../parts/here";
-import { useKeys } from "../parts/keys";
+import { at, go } from "../components/here";
+import { useKeys } from "../components/keys";
 import { Button } from "../ui/button";
 import { confirmAction, openDialog } from "../ui/dialog";
 import { ErrorNotice } from "../ui/shown";
 import { Notice } from "../ui/status";
-import { localize } from "../words/server";
-import { t } from "../words/words";
+import { localize } from "../i18n/server";
+import { t } from "../i18n/words";
 import { discardDraft, findDraft, isVolatile } from "./drafts";
 import type { Editing } from "./editing";
 import { CheckSummary, ReleaseDialog } from "./release-dialog";

@@ -5,7 +5,7 @@ import type { Change, Token } from "../api/types";
 import { Checkbox, Field, toggleItem } from "../ui/fields";
 import { splitList } from "../ui/form";
 import { Notice } from "../ui/status";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 const SUGGESTIONS_MAX = 8;
 

@@ -4,15 +4,15 @@ import { api } from "../api/http";
 import { ONCE, mutate, useReading } from "../api/live";
 import { checkPermission } from "../api/rights";
 import type { Coordinate, Rollout } from "../api/types";
-import { ContentDiff, ReleaseDiff } from "../parts/difference";
-import { at, go } from "../parts/here";
+import { ContentDiff, ReleaseDiff } from "../components/difference";
+import { at, go } from "../components/here";
 import { Card } from "../ui/card";
 import { FormDialog } from "../ui/dialog";
 import { Field } from "../ui/fields";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { DEFAULT_PLAN } from "./plan";
 import { startRollout, submitChange, toFileEdit } from "./submit";
 

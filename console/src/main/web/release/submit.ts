@@ -3,11 +3,11 @@ import { api, call, read, toProblem } from "../api/http";
 import { mutate } from "../api/live";
 import { currentUser } from "../api/rights";
 import type { Change, Coordinate, Rollout } from "../api/types";
-import { at } from "../parts/here";
-import { changesFile } from "../parts/rollouts";
+import { at } from "../components/here";
+import { changesFile } from "../components/rollouts";
 import { toContentBody, type Content, type ContentBody } from "../text/content";
 import { splitList } from "../ui/form";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import type { Draft } from "./drafts";
 import { DEFAULT_PLAN, requireDueTime, toRolloutRequest, type Plan } from "./plan";
 

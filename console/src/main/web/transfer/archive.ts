@@ -1,8 +1,8 @@
 import { api, invalidInput, withQuery } from "../api/http";
 import type { Coordinate, FileSettings } from "../api/types";
-import { readUpload } from "../parts/transfer";
+import { readUpload } from "../components/transfer";
 import { decodeContent, type Content } from "../text/content";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 const MANIFEST = "attune.json";
 

@@ -6,7 +6,7 @@ import { readAgain } from "../api/live";
 import type { FileSettings } from "../api/types";
 import type { Draft } from "../release/drafts";
 import { fromContentBody, toBase64 } from "../text/content";
-import { localize } from "../words/server";
+import { localize } from "../i18n/server";
 import type { Archive } from "./archive";
 
 const FILES_PER_CHECK = 100;

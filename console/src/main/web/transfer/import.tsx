@@ -3,14 +3,14 @@ import { useState } from "preact/hooks";
 import { api, invalidInput, read } from "../api/http";
 import { ONCE, useReading } from "../api/live";
 import type { Coordinate } from "../api/types";
-import { ApplicationFields, readDetails } from "../parts/new-file";
+import { ApplicationFields, readDetails } from "../components/new-file";
 import { ReleaseDialog } from "../release/release-dialog";
 import { looksBinary } from "../text/content";
 import { FormDialog, openDialog } from "../ui/dialog";
 import { Checkbox, Field } from "../ui/fields";
 import { FormValues } from "../ui/form";
 import { ErrorNotice } from "../ui/shown";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { exportPath, readArchive, readPickedFiles, type Archive, type ArchivedFile } from "./archive";
 import { planImport, runImport } from "./import-plan";
 

@@ -1,6 +1,6 @@
 import JSZip from "jszip/dist/jszip.min.js";
 import { invalidInput, toProblem } from "../api/http";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 /** The limits of one release. */
 const FILES_MAX = 10_000;

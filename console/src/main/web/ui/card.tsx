@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { Button } from "./button";
 
 interface CardProps {

@@ -1,7 +1,7 @@
 import { Fragment, type ComponentChildren, type JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { toProblem } from "../api/http";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { Button } from "./button";
 import { Field } from "./fields";
 import { Form, FormValues, type FormProps } from "./form";

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useId, useRef } from "preact/hooks";
-import { useKeys } from "../parts/keys";
-import { t } from "../words/words";
+import { useKeys } from "../components/keys";
+import { t } from "../i18n/words";
 import { Button } from "./button";
 
 type InputProps = JSX.InputHTMLAttributes<HTMLInputElement>;

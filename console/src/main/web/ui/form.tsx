@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { Problem, toProblem } from "../api/http";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { Button } from "./button";
 import { ErrorNotice } from "./shown";
 

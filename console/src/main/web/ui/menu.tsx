@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { Icon } from "./icon";
 
 /** A button that opens a list of buttons or links. Without a label it is the "more actions" menu. */

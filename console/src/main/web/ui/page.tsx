@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { setQuery } from "../parts/here";
-import { t } from "../words/words";
+import { setQuery } from "../components/here";
+import { t } from "../i18n/words";
 import { Count } from "./status";
 
 interface PageProps {

@@ -1,6 +1,6 @@
 import uPlot from "uplot";
-import { preferences } from "../parts/preferences";
-import { t } from "../words/words";
+import { preferences } from "../components/preferences";
+import { t } from "../i18n/words";
 import type { ChartProps } from "./chart";
 import { resolveColor } from "./colors";
 import { clock, fully } from "./time";

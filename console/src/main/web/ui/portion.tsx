@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { Button } from "./button";
 
 /** Returns the first rows of a long list, and a button for the next ones. Rendering 50,000 rows would freeze the tab. */

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { Problem } from "../api/http";
 import type { Live } from "../api/live";
-import { localize } from "../words/server";
-import { t, translate } from "../words/words";
+import { localize } from "../i18n/server";
+import { t, translate } from "../i18n/words";
 import { Icon } from "./icon";
 import { clock } from "./time";
 

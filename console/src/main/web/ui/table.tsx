@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { Button } from "./button";
 import { Empty } from "./card";
 import { usePortion } from "./portion";

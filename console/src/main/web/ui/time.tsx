@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import { preferences } from "../parts/preferences";
-import { t } from "../words/words";
+import { preferences } from "../components/preferences";
+import { t } from "../i18n/words";
 
 const DAY = 86_400_000;
 

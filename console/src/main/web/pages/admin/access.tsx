@@ -2,7 +2,7 @@ import { checkAdministrator, currentUser } from "../../api/rights";
 import { Card } from "../../ui/card";
 import { Page, Tabs } from "../../ui/page";
 import { Notice } from "../../ui/status";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 import { GrantList } from "./grants";
 import { Groups } from "./groups";
 import { Tokens } from "./tokens";

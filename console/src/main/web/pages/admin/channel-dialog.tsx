@@ -2,12 +2,12 @@ import { useState } from "preact/hooks";
 import { api, invalidInput, read } from "../../api/http";
 import { mutate } from "../../api/live";
 import type { Channel } from "../../api/types";
-import { nameRules } from "../../parts/new-file";
+import { nameRules } from "../../components/new-file";
 import { FormDialog } from "../../ui/dialog";
 import { Checkbox, Field, Select, toggleItem } from "../../ui/fields";
 import { FormValues } from "../../ui/form";
 import { showToast } from "../../ui/toast";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 import { showOnce } from "./tokens";
 
 const SIGNED_TYPES = ["webhook", "dingtalk", "feishu"];

@@ -1,6 +1,6 @@
 import { VERBS, type Grant } from "../../api/rights";
 import { Checkbox, ListEditor, RowInput, toggleItem } from "../../ui/fields";
-import { t, translate } from "../../words/words";
+import { t, translate } from "../../i18n/words";
 
 /** Permissions on files, and on raw keys by prefix. */
 export interface Permissions {

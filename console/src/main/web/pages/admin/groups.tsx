@@ -9,7 +9,7 @@ import { FormValues } from "../../ui/form";
 import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
 import { showToast } from "../../ui/toast";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 import { BLANK_GRANT, GrantFields, GrantList, type Permissions } from "./grants";
 
 interface Group extends Permissions {

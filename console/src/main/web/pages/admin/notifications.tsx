@@ -12,8 +12,8 @@ import { Notice, Pill } from "../../ui/status";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
 import { showToast } from "../../ui/toast";
-import { localize } from "../../words/server";
-import { t, translate } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t, translate } from "../../i18n/words";
 import { ChannelDialog } from "./channel-dialog";
 
 const DELIVERY_TONES = { pending: "active", delivered: "done", failed: "failed" } as const;

@@ -2,7 +2,7 @@ import { api, read } from "../../api/http";
 import { mutate, useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { EnvironmentSettings } from "../../api/types";
-import { EnvironmentName } from "../../parts/environment";
+import { EnvironmentName } from "../../components/environment";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
@@ -13,7 +13,7 @@ import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
 import { fully, parseLocalTime, zoneName } from "../../ui/time";
 import { showToast } from "../../ui/toast";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 type Freeze = EnvironmentSettings["freezes"][number];
 

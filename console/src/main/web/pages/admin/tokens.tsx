@@ -10,7 +10,7 @@ import { FormValues } from "../../ui/form";
 import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
-import { t, translate } from "../../words/words";
+import { t, translate } from "../../i18n/words";
 import { BLANK_GRANT, GrantFields, GrantList } from "./grants";
 import { useGroups } from "./groups";
 

@@ -4,15 +4,15 @@ import { api, invalidInput, type Query } from "../../api/http";
 import { mutate } from "../../api/live";
 import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate } from "../../api/types";
-import { FreezeNotice } from "../../parts/environment";
-import { at, go } from "../../parts/here";
+import { FreezeNotice } from "../../components/environment";
+import { at, go } from "../../components/here";
 import { openDrafts, type Draft } from "../../release/drafts";
 import { PlanFields, toPlan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
 import { releaseChange } from "../../release/submit";
 import { Button } from "../../ui/button";
 import { FormDialog, confirmAction, openDialog, showFailure } from "../../ui/dialog";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 import { editedContent } from "./change";
 
 interface Props {

@@ -3,7 +3,7 @@ import { api } from "../../api/http";
 import { useLive } from "../../api/live";
 import { currentUser } from "../../api/rights";
 import type { Change } from "../../api/types";
-import { at, setQuery } from "../../parts/here";
+import { at, setQuery } from "../../components/here";
 import { Segments } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { Page } from "../../ui/page";
@@ -11,7 +11,7 @@ import { Shown } from "../../ui/shown";
 import { Pill, type Status, type Tone } from "../../ui/status";
 import { Pager, Table } from "../../ui/table";
 import { Ago } from "../../ui/time";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 const STATES = { open: "DRAFT,REVIEW,APPROVED,RELEASING", mine: "REVIEW", closed: "RELEASED,REJECTED" };
 const TONES: Record<Change["state"], Tone> = {

@@ -4,12 +4,12 @@ import { api } from "../../api/http";
 import { mutate } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { ChangeDetails } from "../../api/types";
-import { at } from "../../parts/here";
+import { at } from "../../components/here";
 import { Card } from "../../ui/card";
 import { Form } from "../../ui/form";
 import { Count } from "../../ui/status";
 import { Ago } from "../../ui/time";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 const CHANGE_REFERENCE = /#([0-9a-f]{12})\b/;
 

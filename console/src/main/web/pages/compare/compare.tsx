@@ -5,9 +5,9 @@ import { api, call, invalidInput } from "../../api/http";
 import { useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { Coordinate } from "../../api/types";
-import { DifferenceView, MarkedLine } from "../../parts/difference";
-import { EnvironmentName, useEnvironmentNames } from "../../parts/environment";
-import { at, setQuery } from "../../parts/here";
+import { DifferenceView, MarkedLine } from "../../components/difference";
+import { EnvironmentName, useEnvironmentNames } from "../../components/environment";
+import { at, setQuery } from "../../components/here";
 import { ReleaseDialog } from "../../release/release-dialog";
 import { fromContentBody, type ContentBody } from "../../text/content";
 import { Button } from "../../ui/button";
@@ -18,7 +18,7 @@ import { Page } from "../../ui/page";
 import { usePortion } from "../../ui/portion";
 import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 interface ComparedKey {
   key: string;

@@ -5,9 +5,9 @@ import { invalidInput, read } from "../../api/http";
 import { mutate } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { CanaryRule, Coordinate } from "../../api/types";
-import { ContentDiff } from "../../parts/difference";
-import { at } from "../../parts/here";
-import { formatLabels } from "../../parts/instances";
+import { ContentDiff } from "../../components/difference";
+import { at } from "../../components/here";
+import { formatLabels } from "../../components/instances";
 import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "../../release/drafts";
 import { toContentBody } from "../../text/content";
 import { Button } from "../../ui/button";
@@ -17,7 +17,7 @@ import { Field, PairsEditor } from "../../ui/fields";
 import { FormValues } from "../../ui/form";
 import { Table } from "../../ui/table";
 import { showToast } from "../../ui/toast";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 const rulePath = (file: Coordinate, name: string) => `${filePath(file)}/gray/${encodeURIComponent(name)}`;
 

@@ -3,9 +3,9 @@ import { filePath, readVersion } from "../../api/files";
 import { useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { Coordinate, ListedRelease, Outcome, Releases } from "../../api/types";
-import { ReleaseDiff } from "../../parts/difference";
-import { at, setQuery } from "../../parts/here";
-import { downloadContent } from "../../parts/transfer";
+import { ReleaseDiff } from "../../components/difference";
+import { at, setQuery } from "../../components/here";
+import { downloadContent } from "../../components/transfer";
 import { RollbackDialog, type Move } from "../../release/rollback-dialog";
 import { displayText } from "../../text/marks";
 import { Button } from "../../ui/button";
@@ -16,7 +16,7 @@ import { Shown } from "../../ui/shown";
 import { Pill } from "../../ui/status";
 import { Pager, Table } from "../../ui/table";
 import { Ago } from "../../ui/time";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 const PAGE = 50;
 

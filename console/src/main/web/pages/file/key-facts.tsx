@@ -3,12 +3,12 @@ import { filePath } from "../../api/files";
 import { api, read } from "../../api/http";
 import { ONCE, useLive, useReading } from "../../api/live";
 import type { ApplicationEvent, Coordinate, KeyStatus, UnusedKeys } from "../../api/types";
-import { at } from "../../parts/here";
-import { EFFECT_TONES } from "../../parts/instances";
+import { at } from "../../components/here";
+import { EFFECT_TONES } from "../../components/instances";
 import { Pill } from "../../ui/status";
 import { Ago } from "../../ui/time";
-import { localize } from "../../words/server";
-import { t } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t } from "../../i18n/words";
 import type { KeyRow } from "./key-table";
 
 interface ReleaseOutcome {

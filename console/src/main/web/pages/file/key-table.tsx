@@ -14,7 +14,7 @@ import { FormValues } from "../../ui/form";
 import { ErrorNotice } from "../../ui/shown";
 import { Pill } from "../../ui/status";
 import { Table, type Column } from "../../ui/table";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 import { KeyEffects, LastChange, useKeyFacts } from "./key-facts";
 import { ValueCell } from "./value-cell";
 

@@ -7,7 +7,7 @@ import { Checkbox, Field } from "../../ui/fields";
 import { Form, FormValues } from "../../ui/form";
 import { Shown } from "../../ui/shown";
 import { showToast } from "../../ui/toast";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 export function FileSettingsForm({ file }: { file: Coordinate }) {
   const path = `${filePath(file)}/settings`;

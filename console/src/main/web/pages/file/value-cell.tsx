@@ -3,7 +3,7 @@ import { filePath } from "../../api/files";
 import { Problem, read, toProblem } from "../../api/http";
 import { checkPermission } from "../../api/rights";
 import type { Coordinate } from "../../api/types";
-import { ValueChange } from "../../parts/values";
+import { ValueChange } from "../../components/values";
 import { decodeContent } from "../../text/content";
 import { restoreLineEnds } from "../../text/line-ends";
 import { lines } from "../../text/lines";
@@ -12,7 +12,7 @@ import { Button } from "../../ui/button";
 import { Snippet } from "../../ui/card";
 import { Dialog, openDialog } from "../../ui/dialog";
 import { ErrorNotice } from "../../ui/shown";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 import type { KeyRow } from "./key-table";
 
 interface Props {

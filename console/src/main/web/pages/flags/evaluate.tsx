@@ -4,7 +4,7 @@ import { Stat } from "../../ui/card";
 import { Dialog } from "../../ui/dialog";
 import { Checkbox } from "../../ui/fields";
 import { Form, FormValues } from "../../ui/form";
-import { t, translate } from "../../words/words";
+import { t, translate } from "../../i18n/words";
 import { fromJsonLogic, type Flag } from "./model";
 
 interface FlagPreview {

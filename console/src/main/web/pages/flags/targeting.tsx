@@ -3,7 +3,7 @@ import { Segments } from "../../ui/button";
 import { FormDialog } from "../../ui/dialog";
 import { ListEditor, RowInput, Select } from "../../ui/fields";
 import { Notice } from "../../ui/status";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 import type { FlagEdit } from "./flags";
 import {
   findOperandType,

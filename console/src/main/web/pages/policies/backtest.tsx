@@ -1,13 +1,13 @@
 import { api, call } from "../../api/http";
 import type { BacktestResult, Coordinate } from "../../api/types";
-import { ValueChange } from "../../parts/values";
+import { ValueChange } from "../../components/values";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { Dialog, openDialog } from "../../ui/dialog";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
-import { localize } from "../../words/server";
-import { t } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t } from "../../i18n/words";
 
 /** Shows what the policies in a text would have done in the last hour. Changes nothing. */
 export function BacktestButton({ file, text }: { file: Coordinate; text: string }) {

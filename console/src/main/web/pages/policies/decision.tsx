@@ -1,9 +1,9 @@
 import { mutate, useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { Decision, Explained, Policy } from "../../api/types";
-import { at, type PolicyName } from "../../parts/here";
-import { formatNumber, metricFormat } from "../../parts/metrics";
-import { ValueChange } from "../../parts/values";
+import { at, type PolicyName } from "../../components/here";
+import { formatNumber, metricFormat } from "../../components/metrics";
+import { ValueChange } from "../../components/values";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { confirmAction } from "../../ui/dialog";
@@ -12,8 +12,8 @@ import { Shown } from "../../ui/shown";
 import { Pill } from "../../ui/status";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
-import { localize } from "../../words/server";
-import { t } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t } from "../../i18n/words";
 import { PolicyCharts } from "./policy";
 import { decisionStatus, policyPath, trimSentence } from "./status";
 

@@ -3,12 +3,12 @@ import { filePath, locate, readCurrentRelease, readVersion } from "../../api/fil
 import { call } from "../../api/http";
 import { checkPermission } from "../../api/rights";
 import type { Policy } from "../../api/types";
-import { at } from "../../parts/here";
+import { at } from "../../components/here";
 import { ReleaseDialog } from "../../release/release-dialog";
 import { Button } from "../../ui/button";
 import { openDialog } from "../../ui/dialog";
 import { Menu } from "../../ui/menu";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 /** Changes the mode of a policy by a release of its file, so that approvals and the history cover the change. */
 export function ModeMenu({ policy }: { policy: Policy }) {

@@ -4,14 +4,14 @@ import { useEnvironment } from "../../api/estate";
 import { NO_FILE, readCurrentRelease } from "../../api/files";
 import { invalidInput } from "../../api/http";
 import type { Policy } from "../../api/types";
-import { useFiles } from "../../parts/files";
-import { at } from "../../parts/here";
-import { nameRules } from "../../parts/new-file";
+import { useFiles } from "../../components/files";
+import { at } from "../../components/here";
+import { nameRules } from "../../components/new-file";
 import { ReleaseDialog } from "../../release/release-dialog";
 import { FormDialog, openDialog } from "../../ui/dialog";
 import { Field, Select } from "../../ui/fields";
 import { FormValues } from "../../ui/form";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 /** The server's presets, each with its usual key, its main setting and, for a numeric key, a range to start from. */
 const PRESETS = {

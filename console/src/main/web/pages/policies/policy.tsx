@@ -2,9 +2,9 @@ import { api } from "../../api/http";
 import { mutate, useLive, useRetained } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { Decision, Policy, PolicyDescription } from "../../api/types";
-import { at, setQuery, type PolicyName } from "../../parts/here";
-import { sumInstances, useCounts } from "../../parts/instances";
-import { describeMetric, metricFormat, useMetric } from "../../parts/metrics";
+import { at, setQuery, type PolicyName } from "../../components/here";
+import { sumInstances, useCounts } from "../../components/instances";
+import { describeMetric, metricFormat, useMetric } from "../../components/metrics";
 import { Button } from "../../ui/button";
 import { Card, Stat } from "../../ui/card";
 import { confirmAction } from "../../ui/dialog";
@@ -14,8 +14,8 @@ import { Shown } from "../../ui/shown";
 import { Notice, Pill } from "../../ui/status";
 import { Table } from "../../ui/table";
 import { Time, useNow } from "../../ui/time";
-import { localize } from "../../words/server";
-import { t, translate } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t, translate } from "../../i18n/words";
 import {
   MetricChart,
   PeriodSelect,

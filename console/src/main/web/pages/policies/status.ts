@@ -1,9 +1,9 @@
 import { api } from "../../api/http";
 import type { Policy } from "../../api/types";
-import type { PolicyName } from "../../parts/here";
+import type { PolicyName } from "../../components/here";
 import type { Status, Tone } from "../../ui/status";
-import { localize } from "../../words/server";
-import { t, translate } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t, translate } from "../../i18n/words";
 
 const TONES: Record<string, Tone> = {
   APPLY: "tuned",

@@ -1,10 +1,10 @@
 import type { Judged, Rollout, RolloutInstance } from "../../api/types";
-import { rolloutStatus } from "../../parts/rollouts";
+import { rolloutStatus } from "../../components/rollouts";
 import { Card } from "../../ui/card";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
-import { localize } from "../../words/server";
-import { t } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t } from "../../i18n/words";
 import { verdictStatus } from "./guards";
 
 /** The events that the rollout's record gives a time for, newest first. Instances in the same state share one row. */

@@ -5,8 +5,8 @@ import { Card, Empty } from "../../ui/card";
 import { Pill } from "../../ui/status";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
-import { localize } from "../../words/server";
-import { t } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t } from "../../i18n/words";
 import { Grid } from "./grid";
 import { INSTANCE_TONES } from "./states";
 

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "preact/hooks";
 import type { RolloutInstance } from "../../api/types";
 import { resolveColor, useTheme } from "../../ui/colors";
 import type { Tone } from "../../ui/status";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 import { INSTANCE_TONES } from "./states";
 
 const HEIGHT_MAX = 220;

@@ -1,10 +1,10 @@
 import type { Guard, Judged, Rollout } from "../../api/types";
-import { metricFormat } from "../../parts/metrics";
+import { metricFormat } from "../../components/metrics";
 import { Card, Empty } from "../../ui/card";
 import { Chart, type ChartProps, type Point } from "../../ui/chart";
 import { Pill, type Status } from "../../ui/status";
-import { localize } from "../../words/server";
-import { t, translate } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t, translate } from "../../i18n/words";
 
 export function verdictStatus(verdict: string): Status {
   if (verdict === "OK" || verdict === "PASSED") return { tone: "done", label: t.pass };

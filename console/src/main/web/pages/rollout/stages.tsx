@@ -1,8 +1,8 @@
 import type { Rollout } from "../../api/types";
-import { rolloutStatus } from "../../parts/rollouts";
+import { rolloutStatus } from "../../components/rollouts";
 import type { Tone } from "../../ui/status";
 import { span, useNow } from "../../ui/time";
-import { t } from "../../words/words";
+import { t } from "../../i18n/words";
 
 const ATOMIC_PHASES = ["CAN_COMMIT", "PRE_COMMIT", "DO_COMMIT"] as const;
 

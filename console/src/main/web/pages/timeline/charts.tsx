@@ -1,14 +1,14 @@
 import { api } from "../../api/http";
 import { useLive, type Live } from "../../api/live";
 import type { Coordinate, TimelineEntry } from "../../api/types";
-import { setQuery } from "../../parts/here";
-import { describeMetric, formatNumber, metricFormat, toPoints, type MetricResult } from "../../parts/metrics";
+import { setQuery } from "../../components/here";
+import { describeMetric, formatNumber, metricFormat, toPoints, type MetricResult } from "../../components/metrics";
 import { Empty } from "../../ui/card";
 import { Chart, type ChartProps, type Point } from "../../ui/chart";
 import { Select } from "../../ui/fields";
 import { Shown } from "../../ui/shown";
-import { localize } from "../../words/server";
-import { t } from "../../words/words";
+import { localize } from "../../i18n/server";
+import { t } from "../../i18n/words";
 
 export function useKeyTimeline(
   { environment, application, cluster, file }: Coordinate,

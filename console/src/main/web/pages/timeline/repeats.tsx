@@ -1,6 +1,6 @@
 import { Pill } from "../../ui/status";
 import { clock } from "../../ui/time";
-import { t, translate } from "../../words/words";
+import { t, translate } from "../../i18n/words";
 import { KindPill } from "../file/history";
 import { decisionStatus } from "../policies/status";
 

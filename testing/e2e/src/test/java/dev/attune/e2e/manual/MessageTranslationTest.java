@@ -34,7 +34,7 @@ final class MessageTranslationTest {
         int all = untranslated.size();
 
         var json = new ObjectMapper();
-        try (var catalogs = Files.newDirectoryStream(root.resolve("console/src/main/web/words/server/zh"));
+        try (var catalogs = Files.newDirectoryStream(root.resolve("console/src/main/web/i18n/server/zh"));
                 var hidden = getClass().getResourceAsStream("/not-shown-in-console.json")) {
             for (Path each : catalogs) json.readTree(each.toFile()).fieldNames().forEachRemaining(untranslated::remove);
             json.readTree(hidden).forEach(each -> untranslated.remove(each.asText()));

@@ -11,7 +11,7 @@ import { Empty } from "../ui/card";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { prefer, preferences } from "./preferences";
 import { Values } from "./values";
 

@@ -1,4 +1,4 @@
-import { preferences } from "../parts/preferences";
+import { preferences } from "../components/preferences";
 import { en } from "./en";
 import { zh } from "./zh";
 

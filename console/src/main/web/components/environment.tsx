@@ -5,7 +5,7 @@ import type { EnvironmentSettings } from "../api/types";
 import { Button } from "../ui/button";
 import { Notice } from "../ui/status";
 import { fully, useNow } from "../ui/time";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { at } from "./here";
 
 const COOL_TONES = ["active", "done", "tuned"];

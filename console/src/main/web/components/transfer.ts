@@ -1,7 +1,7 @@
 import { invalidInput } from "../api/http";
 import { FILE_BYTES_MAX } from "../release/editing";
 import { decodeContent, encodeContent, type Content } from "../text/content";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 /** Opens the browser's file chooser. Returns no files if the user cancels. */
 export function pickFiles(multiple: boolean): Promise<File[]> {

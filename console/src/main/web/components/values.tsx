@@ -1,7 +1,7 @@
 import type { KeyChange } from "../api/types";
 import { MASK, displayText, displayValue } from "../text/marks";
 import { Table } from "../ui/table";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 /** An old and a new value. An absent side means that the key was added or removed. */
 export function ValueChange({ before, after }: Omit<KeyChange, "key">) {

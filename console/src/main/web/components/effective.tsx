@@ -6,7 +6,7 @@ import { Dialog } from "../ui/dialog";
 import { Shown } from "../ui/shown";
 import { Pill } from "../ui/status";
 import { Table } from "../ui/table";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { formatLabels } from "./instances";
 
 /** What the server delivers to one instance, after imports, overlays, canary rules and placeholders. */

@@ -8,7 +8,7 @@ import type { Coordinate } from "../api/types";
 import { FormDialog } from "../ui/dialog";
 import { Field } from "../ui/fields";
 import { FormValues } from "../ui/form";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { useEnvironmentNames } from "./environment";
 import { at, go } from "./here";
 

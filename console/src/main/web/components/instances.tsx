@@ -10,8 +10,8 @@ import { Shown } from "../ui/shown";
 import { Count, Notice, Pill, type Tone } from "../ui/status";
 import { Pager, Table } from "../ui/table";
 import { Ago } from "../ui/time";
-import { localize } from "../words/server";
-import { t } from "../words/words";
+import { localize } from "../i18n/server";
+import { t } from "../i18n/words";
 import { EffectiveDialog } from "./effective";
 import { setQuery } from "./here";
 

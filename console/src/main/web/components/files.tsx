@@ -5,7 +5,7 @@ import { findDraft } from "../release/drafts";
 import { Pill } from "../ui/status";
 import { Table } from "../ui/table";
 import { Ago } from "../ui/time";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { at } from "./here";
 import { Delivery, useCounts } from "./instances";
 

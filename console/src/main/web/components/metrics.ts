@@ -1,7 +1,7 @@
 import { api } from "../api/http";
 import { ONCE, useLive, useRetained, type Live } from "../api/live";
 import type { Point } from "../ui/chart";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 /** How long the server keeps metrics. */
 const WINDOW_SECONDS_MAX = 4 * 3_600;

@@ -5,7 +5,7 @@ import { api, call } from "../api/http";
 import { checkAdministrator, type Grant } from "../api/rights";
 import { Button, Segments } from "../ui/button";
 import { Snippet } from "../ui/card";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 
 const CLIENTS = { spring: "Spring Boot", java: "Java", curl: "curl" };
 

@@ -1,4 +1,4 @@
-import { preferences } from "../parts/preferences";
+import { preferences } from "../components/preferences";
 
 let toChinese: ((message: string) => string) | undefined;
 

@@ -4,7 +4,7 @@ import type { Coordinate, Phase, Rollout } from "../api/types";
 import { Pill, type Status, type Tone } from "../ui/status";
 import { Table } from "../ui/table";
 import { Ago } from "../ui/time";
-import { t } from "../words/words";
+import { t } from "../i18n/words";
 import { at } from "./here";
 
 const PHASE_TONES: Partial<Record<Phase, Tone>> = {

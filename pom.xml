@@ -112,6 +112,8 @@
 
     <!-- What `mvn verify` runs. The profiles `full` and `rest` override these. -->
     <attune.full>false</attune.full>
+    <!-- The Javadoc checks of the profile `repository`. The SDK and the model turn them on. -->
+    <attune.doclint>none</attune.doclint>
     <attune.quick>true</attune.quick>
     <attune.test.groups/>
     <attune.test.excludedGroups>full</attune.test.excludedGroups>
@@ -389,7 +391,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
             <configuration>
-              <doclint>none</doclint>
+              <doclint>${attune.doclint}</doclint>
               <quiet>true</quiet>
               <notimestamp>true</notimestamp>
               <detectOfflineLinks>false</detectOfflineLinks>

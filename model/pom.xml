@@ -12,6 +12,10 @@
   <artifactId>attune-model</artifactId>
   <description>Values shared by client and server, and their wire form. JDK only.</description>
 
+  <properties>
+    <attune.doclint>all,-missing</attune.doclint>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

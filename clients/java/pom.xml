@@ -12,6 +12,10 @@
   <artifactId>attune-client</artifactId>
   <description>The Java SDK. No third-party dependencies.</description>
 
+  <properties>
+    <attune.doclint>all,-missing</attune.doclint>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>
   </dependencies>

@@ -46,12 +46,12 @@ public enum ErrorCode {
 
     /** Whether a retry could apply the request twice. */
     public enum Retry {
-/** The request was not applied, so a retry is safe. */
-SAFE,
-/** The request may have been applied. Retry only if the request is idempotent, or with the same request id. */
-ONLY_IF_IDEMPOTENT,
-/** Do not retry the request unchanged. */
-NEVER
+        /** The request was not applied, so a retry is safe. */
+        SAFE,
+        /** The request may have been applied. Retry only if the request is idempotent, or with the same request id. */
+        ONLY_IF_IDEMPOTENT,
+        /** Do not retry the request unchanged. */
+        NEVER
     }
 
     private static final ErrorCode[] BY_NUMBER = new ErrorCode[values().length + 1];

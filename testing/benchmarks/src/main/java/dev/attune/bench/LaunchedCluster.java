@@ -1,10 +1,10 @@
 package dev.attune.bench;
 
-import dev.attune.harness.process.FileTrees;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.client.AttuneClient;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
+import dev.attune.harness.process.FileTrees;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.ports.Ports;
 import java.io.IOException;
@@ -12,13 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 
 /** Nodes that run through the distribution's launcher, and so with its JVM options. After a failure, their directories stay. */
 final class LaunchedCluster implements AutoCloseable {

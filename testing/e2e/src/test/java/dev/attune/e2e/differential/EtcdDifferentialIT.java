@@ -1,10 +1,10 @@
 package dev.attune.e2e.differential;
 
-import dev.attune.harness.process.FileTrees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.process.FileTrees;
 import dev.attune.model.AttuneException;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.Operation;
@@ -19,11 +19,9 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -215,8 +215,7 @@ public final class ClusterCommands {
     static final class Remove extends OnMember {
         @Option(
                 names = "--force",
-                description =
-                        "Remove it even if no majority of the remaining voters is available. The cluster then stops.")
+                description = "Remove the member even if the cluster loses its majority and stops as a result.")
         boolean force;
 
         Remove(CommandContext context) {
@@ -263,13 +262,13 @@ public final class ClusterCommands {
         @Option(
                 names = "--keep-minutes",
                 paramLabel = "N",
-                description = "Keep earlier values for N minutes from now on.")
+                description = "Set the retention time of key history to N minutes.")
         @Nullable Long keepMinutes;
 
         @Option(
                 names = "--keep-revisions",
                 paramLabel = "N",
-                description = "Keep earlier values for at most N revisions.")
+                description = "Limit the retained key history to N revisions.")
         @Nullable Long keepRevisions;
 
         Compact(CommandContext context) {

@@ -33,7 +33,10 @@ public final class GetCommand implements Callable<Integer> {
     @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "Print only the value of this key.")
     @Nullable String key;
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Use the document of this Spring profile.")
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "In a multi-document file, use the document of this Spring profile.")
     @Nullable String profile;
 
     @Option(names = "--release", paramLabel = "N", description = "Print this release (default: the current one).")

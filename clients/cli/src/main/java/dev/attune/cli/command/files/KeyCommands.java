@@ -86,7 +86,10 @@ public final class KeyCommands {
                 description = "string, number, boolean, null, date or list (default: the type of the old value).")
         @Nullable LiteralType type;
 
-        @Option(names = "--profile", paramLabel = "NAME", description = "Use the document of this Spring profile.")
+        @Option(
+                names = "--profile",
+                paramLabel = "NAME",
+                description = "In a multi-document file, use the document of this Spring profile.")
         @Nullable String profile;
 
         public SetKey(CommandContext context) {
@@ -144,7 +147,10 @@ public final class KeyCommands {
                 description = "The reason, shown in the history.")
         String message = "";
 
-        @Option(names = "--profile", paramLabel = "NAME", description = "Use the document of this Spring profile.")
+        @Option(
+                names = "--profile",
+                paramLabel = "NAME",
+                description = "In a multi-document file, use the document of this Spring profile.")
         @Nullable String profile;
 
         public UnsetKey(CommandContext context) {

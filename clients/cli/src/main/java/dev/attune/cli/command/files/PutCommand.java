@@ -51,7 +51,7 @@ public final class PutCommand implements Callable<Integer> {
     @Option(
             names = {"--if-release", "--base"},
             paramLabel = "N",
-            description = "Only if N is still the current release; 0: only if the file does not exist yet.")
+            description = "Write only if N is still the current release. Use 0 to require a new file.")
     @Nullable Long base;
 
     @Option(names = "--secret", description = "Store the whole file encrypted. Such a file has no keys.")

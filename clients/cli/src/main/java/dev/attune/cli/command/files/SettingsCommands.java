@@ -61,7 +61,7 @@ public final class SettingsCommands {
         @Option(
                 names = "--tag",
                 paramLabel = "TAG",
-                description = "A tag; the tags given replace all earlier ones. Repeatable.")
+                description = "A tag of the file. The tags that you pass replace all existing tags. Repeatable.")
         List<String> tags = new ArrayList<>();
 
         @Option(
@@ -80,8 +80,8 @@ public final class SettingsCommands {
         @Option(
                 names = "--environment-key",
                 paramLabel = "PATTERN",
-                description =
-                        "Keys that attune promote leaves alone, as in db.url or '*.password'. '*' is the whole file and '' is none. Replaces the earlier patterns. Repeatable.")
+                description = "Keys that attune promote does not copy, for example db.url or '*.password'. Use '*' for"
+                        + " all keys, or '' to clear the list. Replaces the earlier patterns. Repeatable.")
         List<String> environmentKeys = new ArrayList<>();
 
         @Option(

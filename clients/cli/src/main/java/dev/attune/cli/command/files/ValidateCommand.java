@@ -58,7 +58,7 @@ public final class ValidateCommand implements Callable<Integer> {
     @Option(
             names = "--application",
             paramLabel = "NAME",
-            description = "The folder holds the files of this one application.")
+            description = "Treat the folder as the files of a single application with this name.")
     @Nullable String application;
 
     @Option(

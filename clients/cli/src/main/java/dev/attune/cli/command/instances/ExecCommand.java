@@ -72,8 +72,8 @@ public final class ExecCommand implements Callable<Integer> {
             names = "--settle",
             paramLabel = "SECONDS",
             defaultValue = "3",
-            description =
-                    "How long the program must stay up before a release counts as applied (default: ${DEFAULT-VALUE}).")
+            description = "How long the program must stay up before a release is reported as applied (default:"
+                    + " ${DEFAULT-VALUE}).")
     int settleSeconds = 3;
 
     @Mixin

@@ -101,13 +101,16 @@ public final class KvCommands {
                 description = "Read the value from a file; - reads standard input.")
         @Nullable String source;
 
-        @Option(names = "--lease", paramLabel = "ID", description = "Delete the key when this lease ends.")
+        @Option(
+                names = "--lease",
+                paramLabel = "ID",
+                description = "Delete the key when this lease expires or is revoked.")
         @Nullable Long lease;
 
         @Option(
                 names = "--if-revision",
                 paramLabel = "R",
-                description = "Only if the key was last changed at this revision; 0: only if it does not exist.")
+                description = "Write only if the key was last changed at this revision. Use 0 to require a new key.")
         @Nullable Long ifRevision;
 
         Put(CommandContext context) {

@@ -32,7 +32,7 @@ final class KvWatchCommand implements Callable<Integer> {
             description = "Only keys that start with this (default: all keys).")
     String prefix = "";
 
-    @Option(names = "--exact", description = "Only the key that is exactly PREFIX.")
+    @Option(names = "--exact", description = "Treat PREFIX as a complete key, and watch only that key.")
     boolean exact;
 
     @Option(

@@ -163,7 +163,7 @@ public final class GrayCommands {
 
         @Option(
                 names = "--force",
-                description = "Promote the rule even if this undoes a newer release on the other instances.")
+                description = "Promote the canary content even if it overwrites a newer release of the file.")
         boolean force;
 
         Promote(CommandContext context) {

@@ -45,7 +45,7 @@ final class RolloutOptions {
             paramLabel = "NAME",
             description =
                     "atomic: all instances or none. progressive: in stages. immediate: at once, without asking the"
-                            + " instances. policy: as the rollout policy of the files says (default: policy, or atomic if there"
+                            + " instances. policy: use the rollout policy of the files (default: policy, or atomic if there"
                             + " is none).")
     @Nullable Strategy strategy;
 
@@ -58,9 +58,9 @@ final class RolloutOptions {
     @Option(
             names = "--stage",
             paramLabel = "N|N%[:SECONDS]",
-            description =
-                    "progressive: a stage of N instances or N percent, which lasts at least SECONDS, as in 10%%:60."
-                            + " Repeatable.")
+            description = "progressive: add a stage of N instances or N percent of them. The stage lasts at least"
+                    + " SECONDS. Example: 10%%:60."
+                    + " Repeatable.")
     List<String> stages = new ArrayList<>();
 
     @Option(
@@ -84,7 +84,8 @@ final class RolloutOptions {
     @Option(
             names = "--on-inconclusive",
             paramLabel = "WHAT",
-            description = "progressive: what to do when the guards reach no verdict on a stage in time: hold (wait"
+            description = "progressive: the action if a stage times out before its metric checks have a result. Use"
+                    + " hold (wait"
                     + " for a person) or revert.")
     @Nullable Inconclusive inconclusive;
 
@@ -94,7 +95,7 @@ final class RolloutOptions {
     @Option(
             names = "--lost-after",
             paramLabel = "SECONDS",
-            description = "How long an instance may be disconnected before it counts as lost (default: 20).")
+            description = "How long an instance may be disconnected before the rollout marks it as lost (default: 20).")
     double lostAfter = 20;
 
     @Option(

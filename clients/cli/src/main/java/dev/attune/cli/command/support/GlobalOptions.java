@@ -41,7 +41,7 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description = "How long to wait for an answer (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for a response (default: ${DEFAULT-VALUE}).")
     int timeoutSeconds = 10;
 
     @Option(

@@ -33,7 +33,7 @@ public final class SubscriptionOptions {
             names = "--cluster",
             paramLabel = "NAME",
             defaultValue = Coordinate.DEFAULT_CLUSTER,
-            description = "Read the configuration for instances of this cluster (default: ${DEFAULT-VALUE}).")
+            description = "The cluster (overlay) whose files this instance reads (default: ${DEFAULT-VALUE}).")
     public String cluster = Coordinate.DEFAULT_CLUSTER;
 
     @Option(
@@ -46,8 +46,8 @@ public final class SubscriptionOptions {
     @Option(
             names = "--cache-dir",
             paramLabel = "DIR",
-            description =
-                    "Keep a copy of the configuration here, to use when no node answers (default: no copy; for agent, DIR/.attune/cache).")
+            description = "The directory of the offline cache, which is used when no node responds (default: no"
+                    + " cache; for agent, DIR/.attune/cache).")
     public @Nullable Path cache;
 
     @Option(
@@ -59,7 +59,8 @@ public final class SubscriptionOptions {
     @Option(
             names = "--ip",
             paramLabel = "ADDRESS",
-            description = "The address of this instance (default: the address of this host on the route to the node).")
+            description = "The address of this instance (default: the local address that this host uses to reach"
+                    + " the node).")
     @Nullable String ip;
 
     @Option(

@@ -59,7 +59,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Option(
             names = "--prune",
-            description = "Delete files that were applied from this source and have since been removed from it.")
+            description = "Delete files that were removed from the source. Files from other sources are retained.")
     boolean prune;
 
     @Option(

@@ -55,7 +55,8 @@ public final class FollowCommand implements Callable<Integer> {
 
     @Option(
             names = "--self-heal",
-            description = "Undo manual changes at once. Otherwise they are reported, and undone by the next commit.")
+            description = "Undo manual changes in Attune immediately. By default, the command reports them, and the"
+                    + " next commit overwrites them.")
     boolean selfHeal;
 
     public FollowCommand(CommandContext context) {

@@ -40,8 +40,8 @@ public final class ImportEnvironmentCommand implements Callable<Integer> {
 
     @Option(
             names = "--replace-settings",
-            description = "Replace the approvals, freezes and retention of ENV with those of the export. Without this,"
-                    + " they are imported only if ENV has none.")
+            description = "Replace the approvals, freezes and retention of ENV with those of the export. By"
+                    + " default, these settings are imported only if ENV has no settings yet.")
     boolean replaceSettings;
 
     @Option(

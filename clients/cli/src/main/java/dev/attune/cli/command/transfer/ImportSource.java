@@ -33,7 +33,8 @@ final class ImportSource {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Spring: also import files of this profile (default: the one named like ENV). Repeatable.")
+            description = "Spring: also import files of this profile (default: the profile with the same name as"
+                    + " ENV). Repeatable.")
     Set<String> profiles = new LinkedHashSet<>();
 
     @Option(

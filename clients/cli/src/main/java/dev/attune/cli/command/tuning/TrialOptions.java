@@ -22,7 +22,7 @@ final class TrialOptions {
     @Option(
             names = "--windows",
             paramLabel = "N",
-            description = "Measure each value for N ticks of the policy (default: ${DEFAULT-VALUE}).")
+            description = "Measure each value for N evaluations (ticks) of the policy (default: ${DEFAULT-VALUE}).")
     int windows = 10;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed of the random order in which values are tried.")

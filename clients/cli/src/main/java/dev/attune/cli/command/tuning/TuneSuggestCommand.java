@@ -44,7 +44,7 @@ final class TuneSuggestCommand implements Callable<Integer> {
 
     @Option(
             names = "--save",
-            description = "Release each policy as NAME.policy, and add its key to the file if it is missing.")
+            description = "Release each policy as NAME.policy. If the config file lacks the tuned key, add the key.")
     boolean save;
 
     @Option(

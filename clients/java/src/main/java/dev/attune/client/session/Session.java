@@ -187,10 +187,7 @@ public final class Session implements AutoCloseable {
         return current != null && current.isReady();
     }
 
-    /**
-     * Returns the time since the last contact with the cluster, or 0 while there is contact. A connection to an
-     * isolated read replica does not provide contact.
-     */
+    /** Returns the time without contact with the cluster, or 0. Time on an isolated read replica is included. */
     public long silentNanos() {
         Link current = link;
         if (current != null && current.isReady()) return current.dataAgeNanos();

@@ -1,8 +1,8 @@
 package dev.attune.e2e.campaign;
 
+import dev.attune.harness.process.FileTrees;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
-import dev.attune.harness.process.SystemCommands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -43,11 +43,9 @@ final class ChildProcess {
     private static void end(RunningProcess inner, Path leftovers) {
         try {
             inner.kill();
-            SystemCommands.run("rm", "-rf", leftovers.toString());
+            FileTrees.delete(leftovers);
         } catch (IOException e) {
             System.err.println("campaign: " + leftovers + " is left: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -87,12 +87,13 @@ final class AttuneCliTest {
                 200,
                 """
                 {"release":3,"revision":17,"created":true,"instances":2,"applied":2,"keysUnknown":1,
-                 "keys":[{"key":"port","effect":"restart_required","instances":1,"detail":"Tomcat"}]}""");
+                 "keys":[{"key":"port","effect":"restart_required","instances":1,"detail":"Tomcat"},
+                         {"key":"path","effect":"live","instances":1,"detail":"next start not verified: in bean a"}]}""");
 
         assertThat(run("port=1", "put", "prod/orders/app.properties")).isZero();
 
         assertThat(err())
-                .contains("needs a restart on 1 of 2 instances: port (Tomcat)", "effect unknown on 1 instances");
+                .contains("needs a restart on 1 of 2 instances: port (Tomcat)", "effect unknown on 1 instances").contains("next start not verified: path; restart one instance");
     }
 
     @Test
@@ -103,7 +104,7 @@ final class AttuneCliTest {
         assertThat(run("a=1", "put", "prod/orders/app.properties")).isZero();
         assertThat(err())
                 .contains("no file defines ${nowhere}")
-                .contains("1 of 2 instances rejected release 3 and keep the one they had: size: too large");
+                .contains("1 of 2 instances rejected release 3 and keep the one they had: size: too large").contains("release 3 is still published", "fail to start", "attune rollback prod/orders/app.properties RELEASE");
 
         answer(200, made + "\"applied\":0,\"rejected\":2}");
         environment.remove("ATTUNE_ENDPOINTS");

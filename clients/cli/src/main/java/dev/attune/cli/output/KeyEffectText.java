@@ -2,6 +2,7 @@ package dev.attune.cli.output;
 
 import dev.attune.api.instances.InstanceStatus;
 import dev.attune.api.instances.OutcomeResponse;
+import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,9 @@ public final class KeyEffectText {
                     .add(each.key());
         List<String> parts = new ArrayList<>();
         byEffect.forEach((effect, keys) -> parts.add(effect + ": " + join(keys)));
-        if (file.keysOmitted() != null) parts.add(file.keysOmitted() + " not listed");
+        List<String> unverified = file.keys().stream().filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED)).map(InstanceStatus.Key::key).toList();
+if (!unverified.isEmpty()) parts.add(KeyStatus.UNVERIFIED + join(unverified));
+if (file.keysOmitted() != null) parts.add(file.keysOmitted() + " not listed");
         return String.join("; ", parts);
     }
 }

@@ -1,5 +1,8 @@
 package dev.attune.spring.bind;
 
+import java.util.HashSet;
+import java.util.function.Function;
+import org.springframework.core.annotation.MergedAnnotations;
 import dev.attune.spring.dryrun.CodeSimulation;
 import dev.attune.spring.dryrun.SpecialValue;
 import dev.attune.spring.source.PropertyDiff;
@@ -31,14 +34,20 @@ import org.springframework.util.ClassUtils;
 /** Binds a properties bean in a {@link CodeSimulation}. Spring Boot converts the values; constructors and setters are interpreted. */
 public final class SimulatedBinder {
     private static final Method PUT_ALL = ClassUtils.getMethod(Map.class, "putAll", Map.class);
+private static final Method CLEAR = ClassUtils.getMethod(Collection.class, "clear");
+private static final Method ADD_ALL = ClassUtils.getMethod(Collection.class, "addAll", Collection.class);
 
-    private final CodeSimulation simulation;
+    private final CodeSimulation simulation; private final Function<ConfigurationPropertyName, String> versions;
     private final ReleaseBinder binder;
     private final PropertiesBean bean;
     private final PropertyView view;
 
-    /** The calling thread must see the snapshot of {@code view}. */
-    public SimulatedBinder(CodeSimulation simulation, ReleaseBinder binder, PropertiesBean bean, PropertyView view) {
+    /**
+ * The calling thread must see the snapshot of {@code view}.
+ *
+ * @param versions returns a text that differs between two simulations if a value at or below a key differs
+ */
+public SimulatedBinder(CodeSimulation simulation, ReleaseBinder binder, PropertiesBean bean, PropertyView view, Function<ConfigurationPropertyName, String> versions) { this.versions = versions;
         this.simulation = simulation;
         this.binder = binder;
         this.bean = bean;
@@ -55,7 +64,20 @@ public final class SimulatedBinder {
         bind(bean.prefix(), target);
     }
 
-    private Object create(ConfigurationPropertyName prefix, ResolvableType type) {
+    /** Evaluates the {@code @AssertTrue} methods of a bound bean, which usually compare several of its fields. */
+public void checkAssertions(Object target) {
+ if (!bean.isValidated()) return;
+ for (Method method : bean.type().getDeclaredMethods()) {
+  boolean asserted = method.getName().matches("(is|get|has).+") && method.getParameterCount() == 0 && MergedAnnotations.from(method).stream()
+    .anyMatch(each -> each.getType().getSimpleName().equals("AssertTrue") && each.hasDefaultValue("groups"));
+  if (asserted && simulation.invoke(target, method, List.of()) instanceof Integer result && result == 0)
+   throw CodeSimulation.createException(IllegalStateException.class, "@AssertTrue " + method.getName() + "() is false");
+ }
+}
+
+private Object createStandIn(ConfigurationPropertyName key) { return simulation.createStandIn(versions.apply(key)); }
+
+private Object create(ConfigurationPropertyName prefix, ResolvableType type) {
         Constructor<?> constructor = BindableProperty.findBindConstructor(Bindable.of(type), true);
         if (constructor == null) {
             Object created = simulation.construct(BeanUtils.getResolvableConstructor(type.toClass()), List.of());
@@ -63,7 +85,7 @@ public final class SimulatedBinder {
             return created;
         }
         List<BindableProperty> parameters = BindableProperty.ofConstructor(constructor, type);
-        if (parameters.size() != constructor.getParameterCount()) return SpecialValue.UNKNOWN;
+        if (parameters.size() != constructor.getParameterCount()) return createStandIn(prefix);
         return simulation.construct(
                 constructor,
                 parameters.stream()
@@ -90,7 +112,7 @@ public final class SimulatedBinder {
     private void bind(ConfigurationPropertyName prefix, Object target) {
         Class<?> type = simulation.manage(target, false).orElse(null);
         if (type == null || Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
-            simulation.forget(target);
+            simulation.forget(target); simulation.forget(createStandIn(prefix));
             return;
         }
         // Spring Boot calls setters in this order.
@@ -115,10 +137,15 @@ public final class SimulatedBinder {
                 ? simulation.invoke(target, getter, List.of())
                 : SpecialValue.NULL;
         if (value == SpecialValue.NULL) value = read(key, property.toBindable());
-        else if (type.isRecord()) value = SpecialValue.UNKNOWN;
+        else if (type.isRecord()) value = createStandIn(key);
         else if (value instanceof HashMap<?, ?> || value instanceof EnumMap<?, ?> || value instanceof TreeMap<?, ?>)
             simulation.invoke(value, PUT_ALL, List.of(read(key, property.toBindable())));
-        else bind(key, value);
+        else if (value instanceof ArrayList<?> || value instanceof HashSet<?>) {
+ Object elements = read(key, property.toBindable());
+ if (elements == SpecialValue.NULL) return;
+ simulation.invoke(value, CLEAR, List.of());
+ simulation.invoke(value, ADD_ALL, List.of(elements));
+} else bind(key, value);
         if (setter != null && value != SpecialValue.NULL) simulation.invoke(target, setter, List.of(value));
     }
 
@@ -127,6 +154,11 @@ public final class SimulatedBinder {
     }
 
     private Object read(ConfigurationPropertyName key, Bindable<?> target) {
+ Object value = convert(key, target);
+ return value == SpecialValue.UNKNOWN ? createStandIn(key) : value;
+}
+
+private Object convert(ConfigurationPropertyName key, Bindable<?> target) {
         ResolvableType type = target.getType();
         Class<?> raw = type.toClass();
         if (!view.hasValueBelow(key)
@@ -152,7 +184,7 @@ public final class SimulatedBinder {
                 .get()
                 .keySet()) {
             ConfigurationPropertyName entry = key.append(PropertyDiff.nameOf(name));
-            map.put(name, isSet(entry) ? read(entry, Bindable.of(element)) : SpecialValue.UNKNOWN);
+            map.put(name, isSet(entry) ? read(entry, Bindable.of(element)) : createStandIn(key));
         }
         return simulation.adopt(map);
     }

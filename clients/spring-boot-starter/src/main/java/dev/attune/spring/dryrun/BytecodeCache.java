@@ -35,20 +35,26 @@ final class BytecodeCache {
                 METHODS.computeIfAbsent(type, BytecodeCache::read).get(signature));
     }
 
-    /** Returns the implementation that a class declares or inherits from a superclass. */
-    static MethodCode find(Class<?> type, String signature) {
+    /** Returns the implementation that runs when a method of {@code owner} is called on an object of {@code type}. */
+static MethodCode findCalled(Class<?> owner, Class<?> type, String signature) {
+ return findDeclared(owner, signature).filter(each -> each.isPrivate).orElseGet(() -> findInherited(type, signature));
+}
+
+private static MethodCode findInherited(Class<?> type, String signature) {
         for (Class<?> each = type; each != null; each = each.getSuperclass()) {
             Optional<MethodCode> code = findDeclared(each, signature);
             if (code.isPresent())
                 return code.filter(found -> !found.instructions.isEmpty()).orElseThrow(UndecidableException::new);
         }
-        throw new UndecidableException();
+// With several supertypes, another interface may override a default method.
+if (type.getSuperclass() != Object.class || type.getInterfaces().length != 1) throw new UndecidableException();
+return findInherited(type.getInterfaces()[0], signature);
     }
 
     /** Returns whether a class or its superclasses change a field outside of their constructors and its setter. */
     static boolean isReassigned(Class<?> type, Field field) {
         String setter = "set" + StringUtils.capitalize(field.getName());
-        return Stream.<Class<?>>iterate(type, each -> each != Object.class, Class::getSuperclass)
+        return Stream.<Class<?>>iterate(type, each -> each != null && each != Object.class, Class::getSuperclass)
                 .flatMap(each -> METHODS.computeIfAbsent(each, BytecodeCache::read).entrySet().stream())
                 .filter(method -> !method.getKey().startsWith("<init>")
                         && !method.getKey().startsWith(setter + "("))

@@ -1,5 +1,7 @@
 package dev.attune.spring.dryrun;
 
+import java.util.Arrays;
+import java.lang.reflect.Method;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -27,31 +29,41 @@ final class DynamicCalls {
         MethodType type = MethodType.fromMethodDescriptorString(call.descriptor(), caller.getClassLoader());
         if (call.name().equals("makeConcatWithConstants"))
             return concatenate((String) call.constants().get(0), type, arguments);
-        if (!call.name().equals("metafactory") || !ValueTypes.isRunnable(type.returnType(), "")) {
-            arguments.forEach(calls.heap()::escape);
-            return SpecialValue.UNKNOWN;
-        }
-        Handle body = (Handle) call.constants().get(1);
+calls.markSkipped(caller);
+if (!call.name().equals("metafactory")) return skip(arguments);
+
+Handle body = (Handle) call.constants().get(1);
+if (!ValueTypes.isRunnable(type.returnType(), "")) return createStandIn(type.returnType(), body, arguments);
         Object lambda = Proxy.newProxyInstance(
                 DynamicCalls.class.getClassLoader(), new Class<?>[] {type.returnType()}, (proxy, method, given) -> {
                     if (!Modifier.isAbstract(method.getModifiers())) throw new UndecidableException();
                     return runLambda(body, arguments, given == null ? new Object[0] : given, method.getReturnType());
                 });
-        calls.heap().link(Stream.concat(arguments.stream(), Stream.of(lambda)).toList());
+        calls.heap().link(Stream.concat(arguments.stream(), Stream.of(lambda, body.getName())).toList());
         return lambda;
     }
 
-    private Object concatenate(String recipe, MethodType type, List<Object> arguments) {
-        if (recipe.indexOf(CONSTANT_TAG) >= 0 || !arguments.stream().allMatch(calls.heap()::isKnown))
-            return SpecialValue.UNKNOWN;
+    private Object skip(List<Object> arguments) { calls.heap().escapeAll(arguments); return SpecialValue.UNKNOWN; }
+
+/** Creates a lambda that only interpreted code can call. A method reference is not followed, because it may convert its arguments. */
+private Object createStandIn(Class<?> type, Handle body, List<Object> captured) {
+ CallModel model = (owner, method, given) -> {
+  List<Method> named = Arrays.stream(type.getMethods()).filter(each -> each.getName().equals(method)).toList();
+  if (!body.getName().startsWith("lambda$") || named.size() != 1 || !Modifier.isAbstract(named.get(0).getModifiers())) return null;
+  return callBody(body, Stream.concat(captured.stream(), given.stream().skip(1)).toList());
+ };
+ return new SimulatedObject(type, new SimulatedObject.StandIn(body.getName(), () -> captured, model));
+}
+
+private Object concatenate(String recipe, MethodType type, List<Object> arguments) {
+        if (recipe.indexOf(CONSTANT_TAG) >= 0 || !arguments.stream().allMatch(calls.heap()::isKnown)) return skip(arguments);
         String[] literals = recipe.split(String.valueOf(ARGUMENT_TAG), -1);
         StringBuilder text = new StringBuilder(literals[0]);
         try {
             for (int i = 0; i < arguments.size(); i++)
                 text.append(ValueTypes.toReal(arguments.get(i), type.parameterType(i)))
                         .append(literals[i + 1]);
-        } catch (UndecidableException simulatedObject) {
-            return SpecialValue.UNKNOWN;
+        } catch (UndecidableException simulatedObject) { return skip(arguments);
         }
         return text.toString();
     }
@@ -65,14 +77,7 @@ final class DynamicCalls {
             int parameter = type.parameterCount() - given.length + i;
             arguments.add(ValueTypes.fromReal(given[i], parameter < 0 ? owner : type.parameterType(parameter)));
         }
-        int opcode =
-                switch (body.getTag()) {
-                    case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
-                    case Opcodes.H_INVOKESPECIAL, Opcodes.H_NEWINVOKESPECIAL -> Opcodes.INVOKESPECIAL;
-                    default -> Opcodes.INVOKEVIRTUAL;
-                };
-        Object result = calls.call(
-                opcode, owner, new MethodCode.MemberRef(body.getOwner(), body.getName(), body.getDesc()), arguments);
+        Object result = callBody(body, arguments);
         if (returned == void.class) return null;
         // The heap does not see where real code stores a result, so it could not tell when a mutable one escapes.
         if (!ValueTypes.isImmutable(result) && !(result instanceof SimulatedException)) {
@@ -81,4 +86,13 @@ final class DynamicCalls {
         }
         return ValueTypes.toReal(result, type.returnType());
     }
+
+private Object callBody(Handle body, List<Object> arguments) {
+int opcode = switch (body.getTag()) {
+ case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
+ case Opcodes.H_INVOKESPECIAL, Opcodes.H_NEWINVOKESPECIAL -> Opcodes.INVOKESPECIAL;
+ default -> Opcodes.INVOKEVIRTUAL;
+};
+return calls.call(opcode, BytecodeCache.load(caller, body.getOwner()), new MethodCode.MemberRef(body.getOwner(), body.getName(), body.getDesc()), arguments);
+}
 }

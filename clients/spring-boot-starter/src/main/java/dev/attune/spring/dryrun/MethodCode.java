@@ -1,5 +1,9 @@
 package dev.attune.spring.dryrun;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.lang.reflect.Field;
+import java.util.Optional;
+import org.springframework.util.ReflectionUtils;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +25,9 @@ final class MethodCode extends MethodVisitor {
     final List<Instruction> instructions = new ArrayList<>();
     final List<CatchBlock> handlers = new ArrayList<>();
     private final Map<Label, Integer> positions = new HashMap<>();
-    final boolean isPrivate;
+    private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
+private final Map<MemberRef, Field> fields = new ConcurrentHashMap<>();
+final boolean isPrivate;
     boolean isBeanMethod;
     int localCount;
 
@@ -44,7 +50,13 @@ final class MethodCode extends MethodVisitor {
         this.isPrivate = Modifier.isPrivate(access);
     }
 
-    int positionOf(Label label) {
+    Class<?> loadClass(String name) { return classes.computeIfAbsent(name, key -> BytecodeCache.load(owner, name)); }
+
+Field findField(MemberRef reference) {
+ return fields.computeIfAbsent(reference, key -> Optional.ofNullable(ReflectionUtils.findField(loadClass(key.owner()), key.name())).orElseThrow(UndecidableException::new));
+}
+
+int positionOf(Label label) {
         return Objects.requireNonNull(positions.get(label));
     }
 

@@ -1,5 +1,8 @@
 package dev.attune.spring.dryrun;
 
+import java.util.Arrays;
+import java.util.stream.Stream;
+import java.util.Objects;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.util.HashSet;
@@ -59,7 +62,10 @@ final class MethodInterpreter {
         }
     }
 
-    /** The JVM numbers related instructions consecutively. */
+    /** Returns the values that the rest of the method can use. */
+Stream<Object> listLiveValues() { return Stream.concat(Arrays.stream(locals).filter(Objects::nonNull), stack.values().stream()); }
+
+/** The JVM numbers related instructions consecutively. */
     private void execute(int opcode, Object operand) {
         if (opcode == Opcodes.LDC) pushConstant(operand);
         else if (opcode <= Opcodes.ALOAD) stack.push(locals[(int) operand], sizeOf(opcode - Opcodes.ILOAD));
@@ -68,7 +74,7 @@ final class MethodInterpreter {
         else if (opcode <= Opcodes.SASTORE) writeElement(stack.pop(sizeOf(opcode - Opcodes.IASTORE)));
         else if (opcode <= Opcodes.SWAP) stack.rearrange(opcode);
         else if (operand instanceof MethodCode.Increment increment) increment(increment);
-        else if (opcode <= Opcodes.DCMPG) NumericInstructions.execute(opcode, stack);
+        else if (opcode <= Opcodes.DCMPG) NumericInstructions.execute(opcode, stack, heap);
         else if (operand instanceof Label target) next = isTaken(opcode) ? code.positionOf(target) : next;
         else if (operand instanceof MethodCode.JumpTable table) select(table);
         else if (opcode <= Opcodes.PUTFIELD) accessField(opcode, (MethodCode.MemberRef) operand);
@@ -80,19 +86,18 @@ final class MethodInterpreter {
     }
 
     private void executeOnValue(int opcode, Object operand, Object value) {
-        boolean unknown = value == SpecialValue.UNKNOWN;
+        boolean unknown = value == SpecialValue.UNKNOWN || SimulatedObject.isStandIn(value);
+if (unknown && (opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.INSTANCEOF)) { heap.escape(value); stack.push(SpecialValue.UNKNOWN); return; }
         switch (opcode) {
-            case Opcodes.ANEWARRAY -> stack.push(SimulatedHeap.createArray(load((String) operand), value));
+            case Opcodes.ANEWARRAY -> stack.push(heap.createArray(load((String) operand), value));
             case Opcodes.ARRAYLENGTH ->
-                stack.push(unknown ? value : Integer.valueOf(Array.getLength(SimulatedHeap.dereference(value))));
+                stack.push(Array.getLength(SimulatedHeap.dereference(value)));
             case Opcodes.ATHROW ->
                 throw value instanceof SimulatedException thrown ? thrown : new UndecidableException();
             case Opcodes.CHECKCAST -> stack.push(value);
             case Opcodes.INSTANCEOF ->
                 stack.push(
-                        unknown
-                                ? value
-                                : ValueTypes.fromReal(
+                        ValueTypes.fromReal(
                                         value != SpecialValue.NULL
                                                 && load((String) operand).isAssignableFrom(SimulatedHeap.typeOf(value)),
                                         boolean.class));
@@ -107,7 +112,7 @@ final class MethodInterpreter {
     }
 
     private Class<?> load(String name) {
-        return BytecodeCache.load(code.owner, name);
+        return code.loadClass(name);
     }
 
     private void pushConstant(Object constant) {
@@ -147,7 +152,8 @@ final class MethodInterpreter {
                 : opcode >= Opcodes.IFNULL ? SpecialValue.NULL : stack.pop();
         Object left = stack.pop();
         if (left == SpecialValue.UNKNOWN || right == SpecialValue.UNKNOWN) {
-            // A loop with an unknown condition has no end.
+            heap.trace.record(heap.destination, List.of(ValueTypes.describe(left), ValueTypes.describe(right)));
+// A loop with an unknown condition has no end.
             if (!guessedBranches.add(next)) throw new UndecidableException();
             return calls.guessBranch(code.owner);
         }
@@ -167,12 +173,12 @@ final class MethodInterpreter {
     private static boolean isSame(Object left, Object right) {
         // Equal literals are one object in a real run.
         if (left != right && left instanceof String text && text.equals(right)) throw new UndecidableException();
-        return left == right;
+        if (right != SpecialValue.NULL && (SimulatedObject.isStandIn(left) || SimulatedObject.isStandIn(right))) throw new UndecidableException();
+return left == right;
     }
 
     private void accessField(int opcode, MethodCode.MemberRef reference) {
-        Field field = ReflectionUtils.findField(load(reference.owner()), reference.name());
-        if (field == null) throw new UndecidableException();
+        Field field = code.findField(reference);
         int size = Type.getType(reference.descriptor()).getSize();
         switch (opcode) {
             case Opcodes.GETSTATIC -> stack.push(heap.readStatic(field), size);
@@ -187,7 +193,8 @@ final class MethodInterpreter {
 
     private void call(int opcode, MethodCode.MemberRef method) {
         List<Object> arguments = stack.popArguments(method.descriptor(), opcode != Opcodes.INVOKESTATIC);
-        Object result = calls.call(opcode, load(method.owner()), method, arguments);
+        Class<?> owner = load(method.owner());
+Object result = Objects.requireNonNullElseGet(new ClassPathModel(code.owner).call(owner, method.name(), arguments), () -> calls.call(opcode, owner, method, arguments));
         // The constructor of a value type or an exception replaces the simulated object.
         if (method.name().equals("<init>")) stack.replaceAll(each -> each == arguments.get(0) ? result : each);
         else stack.push(result, Type.getReturnType(method.descriptor()).getSize());

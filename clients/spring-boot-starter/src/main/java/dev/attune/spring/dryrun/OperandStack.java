@@ -59,4 +59,6 @@ final class OperandStack {
     void clear() {
         slots.clear();
     }
+
+List<Object> values() { return slots; }
 }

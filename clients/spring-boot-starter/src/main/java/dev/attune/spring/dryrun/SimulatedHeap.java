@@ -1,5 +1,7 @@
 package dev.attune.spring.dryrun;
 
+import org.springframework.core.env.PropertyResolver;
+import java.util.stream.Stream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -30,7 +32,14 @@ final class SimulatedHeap {
     private final IdentityHashMap<Object, List<Object>> links = new IdentityHashMap<>();
     private final Map<Field, Object> constants = new HashMap<>();
     private final Set<Class<?>> initialized = new HashSet<>();
-    private final Consumer<Class<?>> initializer;
+    private final Set<Class<?>> skippedClasses = new HashSet<>();
+private final Consumer<Class<?>> initializer;
+
+/** The trace of the part that is running. */
+SimulationTrace trace = new SimulationTrace();
+
+/** The call that the trace names as the destination of escaping values. */
+String destination = "";
 
     /** @param initializer interprets the static initializer of a class */
     SimulatedHeap(Consumer<Class<?>> initializer) {
@@ -47,22 +56,41 @@ final class SimulatedHeap {
         return value;
     }
 
-    void escape(Object value) {
-        Deque<Object> reached = new ArrayDeque<>(List.of(value));
-        while (!reached.isEmpty()) {
-            Object each = reached.pop();
-            if (ValueTypes.isImmutable(each) || !escaped.add(each)) continue;
-            if (each instanceof SimulatedObject object) reached.addAll(object.fields.values());
-            reached.addAll(links.getOrDefault(each, List.of()));
-        }
-    }
+    void escape(Object value) { escapeAll(List.of(value)); }
 
-    /** Records that these values may refer to each other, as a collection, its iterator and its elements do. */
+void escapeAll(List<Object> values) {
+ List<String> content = new ArrayList<>();
+ Deque<Object> reached = new ArrayDeque<>(values);
+ while (!reached.isEmpty()) {
+  Object each = reached.pop();
+  content.add(ValueTypes.describe(each));
+  trace.environmentEscaped |= each instanceof PropertyResolver;
+  if (ValueTypes.isImmutable(each) || !escaped.add(each)) continue;
+  if (each instanceof SimulatedObject object) reached.addAll(object.standIn == null ? object.fields.values() : object.standIn.content().get());
+  if (each.getClass().isArray()) content.add(Integer.toString(Array.getLength(each)));
+  reached.addAll(links.getOrDefault(each, List.of()));
+ }
+ trace.record(destination, content);
+}
+
+/** Makes the state unknown that a skipped instance method can reach. */
+void escapeReceiver(Object receiver, MethodCode code) {
+ FieldUsage usage = FieldUsage.find(typeOf(receiver), code).orElse(null);
+ if (usage == null || !(receiver instanceof SimulatedObject object)) {
+  escape(receiver);
+  return;
+ }
+ escapeAll(Stream.concat(usage.read.stream(), usage.written.stream()).map(each -> object.fields.getOrDefault(each, SpecialValue.NULL)).toList());
+ usage.written.forEach(each -> object.fields.put(each, SpecialValue.UNKNOWN));
+}
+
+/** Records that code of a class was skipped. That code may call the setters of escaped beans. */
+void markSkipped(Class<?> type) { skippedClasses.add(type); }
+
+/** Records that these values may refer to each other, as a collection, its iterator and its elements do. */
     void link(List<Object> values) {
-        List<Object> mutable =
-                values.stream().filter(each -> !ValueTypes.isImmutable(each)).toList();
-        mutable.forEach(
-                each -> links.computeIfAbsent(each, key -> new ArrayList<>()).addAll(mutable));
+        for (Object each : values)
+if (!ValueTypes.isImmutable(each)) links.computeIfAbsent(each, key -> new ArrayList<>()).addAll(values);
     }
 
     /** Returns whether real code would get a correct result from a value. */
@@ -75,19 +103,20 @@ final class SimulatedHeap {
             return target instanceof Enum<?> && target != SpecialValue.UNKNOWN
                     ? readConstant(target, field)
                     : SpecialValue.UNKNOWN;
-        Object value = object.fields.get(field);
+        if (object.standIn != null) escape(object);
+Object value = object.fields.get(field);
         if (escaped.contains(object) && (value == null || !isStable(object, field))) return SpecialValue.UNKNOWN;
         if (value != null) return value;
         if (field.getType().isPrimitive()) return ValueTypes.fromReal(0, field.getType());
         return object.injected ? SpecialValue.UNKNOWN : SpecialValue.NULL;
     }
 
-    private static boolean isStable(SimulatedObject object, Field field) {
+    private boolean isStable(SimulatedObject object, Field field) {
         return Modifier.isFinal(field.getModifiers())
-                || (object.configured && !BytecodeCache.isReassigned(object.type, field));
+                || (object.configured && !BytecodeCache.isReassigned(object.type, field) && skippedClasses.stream().noneMatch(each -> BytecodeCache.isReassigned(each, field)));
     }
 
-    void writeField(Object target, Field field, Object value) {
+    void writeField(Object target, Field field, Object value) { if (SimulatedObject.isStandIn(target)) escape(target);
         if (dereference(target) instanceof SimulatedObject object) object.fields.put(field, value);
         if (!(target instanceof SimulatedObject) || escaped.contains(target)) escape(value);
     }
@@ -114,16 +143,15 @@ final class SimulatedHeap {
         return ValueTypes.isImmutable(value) ? value : SpecialValue.UNKNOWN;
     }
 
-    static Object createArray(Class<?> component, Object length) {
-        if (!(length instanceof Integer size) || size > SIZE_MAX) return SpecialValue.UNKNOWN;
+    Object createArray(Class<?> component, Object length) {
+if (!(length instanceof Integer size) || size > SIZE_MAX) { escape(length); return SpecialValue.UNKNOWN; }
         if (size < 0) throw new SimulatedException(NegativeArraySizeException.class, size.toString());
         return Array.newInstance(component, size);
     }
 
     Object readElement(Object array, Object index) {
         if (!isKnown(dereference(array)) || !(index instanceof Integer position)) {
-            escape(array);
-            return SpecialValue.UNKNOWN;
+            escapeAll(List.of(array, index)); return SpecialValue.UNKNOWN;
         }
         return ValueTypes.fromReal(
                 Array.get(array, checkIndex(array, position)), array.getClass().getComponentType());
@@ -139,8 +167,7 @@ final class SimulatedHeap {
                 return;
             }
         }
-        escape(array);
-        escape(value);
+        escapeAll(List.of(array, index, value));
     }
 
     private static int checkIndex(Object array, int index) {

@@ -1,5 +1,7 @@
 package dev.attune.spring.dryrun;
 
+import java.util.function.Supplier;
+import java.util.List;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,9 +16,19 @@ final class SimulatedObject {
     /** Whether a framework may have set its remaining reference fields. */
     boolean injected;
 
-    SimulatedObject(Class<?> type) {
+    /** Set for a stand-in, which is an object whose exact class and fields are unknown. */
+@Nullable StandIn standIn;
+
+/** @param content supplies the values that escape together with the stand-in */
+record StandIn(String label, Supplier<List<Object>> content, CallModel methods) {}
+
+SimulatedObject(Class<?> type) {
         this.type = type;
     }
+
+SimulatedObject(Class<?> type, StandIn standIn) { this.type = type; this.standIn = standIn; }
+
+static boolean isStandIn(Object value) { return value instanceof SimulatedObject object && object.standIn != null; }
 
     @Override
     public boolean equals(@Nullable Object other) {

@@ -1,5 +1,6 @@
 package dev.attune.spring.dryrun;
 
+import org.springframework.core.io.ClassPathResource;
 import java.lang.reflect.Modifier;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -24,9 +25,9 @@ final class ValueTypes {
             "java\\.lang\\.(String|Integer|Long|Short|Byte|Double|Float|Boolean|Character)"
                     + "|java\\.(time|math)\\.\\w+|java\\.time\\.format\\.DateTimeFormatter|java\\.net\\.URI|java\\.util\\.(UUID|Locale|Currency|regex\\.Pattern)"
                     + "|org\\.springframework\\.(util\\.unit\\.DataSize|scheduling\\.support\\.CronExpression)";
-    private static final Pattern IMMUTABLE = Pattern.compile(IMMUTABLE_NAMES);
+    private static final ClassNamePattern IMMUTABLE = new ClassNamePattern(IMMUTABLE_NAMES);
     // A dry run reaches only its own instances of these classes, so it may modify them.
-    private static final Pattern RUNNABLE = Pattern.compile(
+    private static final ClassNamePattern RUNNABLE = new ClassNamePattern(
             IMMUTABLE_NAMES
                     + "|java\\.lang\\.(Object|Enum|StringBuilder|CharSequence|Math|Number|Comparable|Iterable|Runnable)"
                     + "|java\\.nio\\.charset\\.(Standard)?Charsets?|java\\.text\\.(SimpleDate|Decimal)Format|java\\.security\\.MessageDigest"
@@ -48,7 +49,7 @@ final class ValueTypes {
         if (owner == String.class) return true;
         if (isPlainEnum(owner)
                 && List.of("values", "valueOf", "name", "ordinal", "equals").contains(method)) return true;
-        return RUNNABLE.matcher(owner.getName()).matches()
+        return RUNNABLE.matches(owner)
                 && !EXCLUDED_METHODS.matcher(method).matches();
     }
 
@@ -60,9 +61,7 @@ final class ValueTypes {
                                 || field.isSynthetic()
                                 || (Modifier.isFinal(field.getModifiers())
                                         && (field.getType().isPrimitive()
-                                                || IMMUTABLE
-                                                        .matcher(field.getType().getName())
-                                                        .matches())));
+                                                || IMMUTABLE.matches(field.getType()))));
     }
 
     static boolean isImmutable(Object value) {
@@ -71,12 +70,20 @@ final class ValueTypes {
                     && elements.stream().allMatch(ValueTypes::isImmutable);
         return value instanceof Enum<?>
                 || value instanceof Class<?>
-                || value instanceof Charset
+                || value instanceof Charset || value.getClass() == ClassPathResource.class
                 || value instanceof PropertyResolver
-                || IMMUTABLE.matcher(value.getClass().getName()).matches();
+                || IMMUTABLE.matches(value.getClass());
     }
 
-    /** Returns a copy of a value of the application, or the unknown value if it cannot be copied. */
+    /** Returns the content of an immutable value, and the type of any other value. Runs no application code. */
+static String describe(Object value) {
+ if (value instanceof SimulatedObject object && object.standIn != null) return object.standIn.label();
+ if (value instanceof Enum<?> constant) return constant.name();
+ if (!isImmutable(value) || value instanceof PropertyResolver) return SimulatedHeap.typeOf(value).getName();
+ return value instanceof Collection<?> elements ? elements.stream().map(ValueTypes::describe).toList().toString() : value.toString();
+}
+
+/** Returns a copy of a value of the application, or the unknown value if it cannot be copied. */
     static Object copy(@Nullable Object value, Class<?> declared) {
         try {
             return fromReal(value == null ? null : copyKnown(value), declared);

@@ -1,139 +1,131 @@
 package dev.attune.spring.live;
 
-import dev.attune.spring.bind.PropertiesBean;
+import java.util.HashSet;
 import dev.attune.spring.bind.ReleaseBinder;
-import dev.attune.spring.dryrun.CodeSimulation;
-import dev.attune.spring.source.KeyReadLog;
-import dev.attune.spring.source.PropertyDiff;
+import dev.attune.spring.adapter.AdapterRegistry;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import dev.attune.spring.source.PropertyView;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Method;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
+import java.util.stream.Collectors;
+import java.util.Collections;
+import java.util.Map;
+import java.util.HashMap;
+import dev.attune.spring.dryrun.CodeSimulation;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
-
+import java.util.Set;
+import java.util.function.Function;
+import dev.attune.spring.source.PropertyDiff;
+import java.util.Optional;
+import java.util.Collection;
+import dev.attune.spring.source.KeyReadLog.KeyReader;
+import dev.attune.spring.source.KeyReadLog;
 /**
- * Simulates how the next start creates the beans that get a changed value. It rejects a release if the creation certainly throws with the
- * new values, and does not with the old ones. Not thread-safe.
+ * Simulates the next start with the old values and with the new values. It rejects a release if a bean certainly throws only with the new
+ * values. A key is <em>unverified</em> if its change reaches code that the simulation does not follow. Not thread-safe.
  */
 final class BeanCreationStep implements ReleaseStep {
-    private static final Log LOG = LogFactory.getLog(BeanCreationStep.class);
+    static final String REJECT_UNVERIFIED = "attune.validation.reject-unverified";
+
     private static final int NAMED_KEYS_MAX = 10;
+    // Each explored path costs one more simulated start. Further beans stay unverified.
+    private static final int EXPLORED_BEANS_MAX = 8;
 
     private final ConfigurableApplicationContext context;
-    private final ConfigurableListableBeanFactory factory;
     private final PropertiesBeanRegistry registry;
     private final KeyReadLog reads;
     private final ConditionStep conditions;
+    private final AdapterRegistry adapters;
+    private final boolean rejectUnverified;
     private final ReleaseBinder binder;
+    private final InjectionIndex index;
+    // An earlier release can make the next start read keys that the real start did not read.
+    private final Set<ConfigurationPropertyName> simulatedReads = new HashSet<>();
+    // The startup value of each changed key that may decide which beans exist.
+    private final Map<String, Optional<String>> conditionValues = new HashMap<>();
+    private Map<String, Optional<String>> checkedValues = Map.of();
+    private Map<ConfigurationPropertyName, String> unverified = Map.of();
 
-    BeanCreationStep(
-            ConfigurableApplicationContext context,
-            PropertiesBeanRegistry registry,
-            KeyReadLog reads,
-            ConditionStep conditions) {
+    BeanCreationStep(ConfigurableApplicationContext context, PropertiesBeanRegistry registry, KeyReadLog reads, ConditionStep conditions, AdapterRegistry adapters, boolean rejectUnverified) {
         this.context = context;
-        this.factory = context.getBeanFactory();
         this.registry = registry;
         this.reads = reads;
         this.conditions = conditions;
+        this.adapters = adapters;
+        this.rejectUnverified = rejectUnverified;
         this.binder = new ReleaseBinder(context);
+        this.index = new InjectionIndex(context.getBeanFactory());
     }
 
     @Override
     public void validate(PropertyDiff diff) {
-        for (String name : findAffected(diff)) {
-            Consumer<BeanSimulator> creation = beans -> beans.create(name);
-            findFailure(creation, diff.newValues())
-                    .filter(failure -> !conditions.mayBeTurnedOff(name))
-                    .filter(failure -> findFailure(
-                                    beans -> listWithPredecessors(name).forEach(beans::create), diff.newValues())
-                            .equals(Optional.of(failure)))
-                    .filter(failure ->
-                            diff.testOldValues(old -> findFailure(creation, old).isEmpty()))
-                    .ifPresent(failure -> reject(name, failure, diff));
-        }
-        for (AnnotatedElement source : conditions.findTurnedOn()) {
-            Class<?> owner = source instanceof Method method ? method.getDeclaringClass() : (Class<?>) source;
-            if (isFramework(owner.getName())) continue;
-            Consumer<BeanSimulator> creation = beans -> beans.create(source);
-            findFailure(creation, diff.newValues())
-                    .filter(failure ->
-                            diff.testOldValues(old -> !conditions.findTurnedOn().contains(source)
-                                    || findFailure(creation, old).isEmpty()))
-                    .ifPresent(failure -> reject(
-                            source instanceof Method method ? method.getName() : owner.getSimpleName(), failure, diff));
-        }
+        unverified = check(diff);
+        checkedValues = listNewValues(diff);
+        if (rejectUnverified && !unverified.isEmpty())
+            throw new IllegalArgumentException("the next start is not verified, and " + REJECT_UNVERIFIED + " is set: "
+                    + abbreviate(unverified.entrySet().stream().map(each -> each.getKey() + " (" + each.getValue() + ")").toList()));
     }
 
     @Override
-    public void apply(ReleaseAttempt attempt) {}
+    public void apply(ReleaseAttempt attempt) {
+        // Another release can be validated between the vote on a release and its commit.
+        attempt.reportUnverified(checkedValues.equals(listNewValues(attempt.diff())) ? unverified : check(attempt.diff()));
+    }
 
-    /** A bean that got the same properties bean earlier may have modified it, for example to fill in a default. */
-    private List<String> listWithPredecessors(String bean) {
-        Stream<String> earlier = Arrays.stream(factory.getDependenciesForBean(bean))
-                .filter(each -> registry.findCreated(each) != null)
-                .flatMap(each -> Arrays.stream(factory.getDependentBeans(each)).takeWhile(other -> !other.equals(bean)))
-                .filter(each -> factory.containsBeanDefinition(each) && !isFramework(declaringClassOf(each)));
-        return Stream.concat(earlier, Stream.of(bean)).toList();
+    private static Map<String, Optional<String>> listNewValues(PropertyDiff diff) {
+        return diff.changedKeys().stream().collect(Collectors.toMap(key -> key, diff::newValue));
+    }
+
+    private Map<ConfigurationPropertyName, String> check(PropertyDiff diff) {
+        SimulationScope scope = new SimulationScope(context, binder, registry.all(), reads, diff);
+        UnverifiedKeys keys = new UnverifiedKeys(scope, adapters);
+        BeanSetChange change = findChange(scope);
+        if (scope.isAffected() || !change.switched().isEmpty() || !Collections.disjoint(simulatedReads, diff.changedNames())) {
+            BeanSetChange old = conditionValues.isEmpty() && change.switched().isEmpty() ? change : diff.readOldValues(conditions::findChange);
+            // Both starts must know equally much about other beans, or their traces would always differ.
+            BeanSetChange baseline = new BeanSetChange(old.switched(), old.turnedOn(), old.turnedOff(), change.uncertain(), change.mayAdd());
+            Function<CodeSimulation, BeanSimulator> oldStart = simulation -> diff.readOldValues(() -> start(simulation, scope, baseline, diff.oldValues()));
+            Function<CodeSimulation, BeanSimulator> newStart = simulation -> start(simulation, scope, change, diff.newValues());
+            BeanSimulator before = oldStart.apply(new CodeSimulation());
+            BeanSimulator after = newStart.apply(new CodeSimulation());
+
+            List<String> beans = after.listBeans().stream().filter(bean -> !change.uncertain().contains(bean) && before.traceOf(bean).failure().isEmpty()).toList();
+            for (String bean : beans) after.traceOf(bean).failure().ifPresent(failure -> reject(bean, failure, diff));
+            beans.stream().filter(bean -> after.traceOf(bean).hasUnknownBranch() && after.traceOf(bean).findDifference(before.traceOf(bean)).isPresent())
+                    .limit(EXPLORED_BEANS_MAX)
+                    .forEach(bean -> CodeSimulation.findCertainFailure(bean, newStart::apply)
+                            .filter(failure -> CodeSimulation.findCertainFailure(bean, oldStart::apply).isEmpty())
+                            .ifPresent(failure -> reject(bean, failure, diff)));
+
+            for (String bean : beans) after.stateOf(bean).keys.forEach(key -> simulatedReads.add(PropertyDiff.nameOf(key)));
+            keys.compare(before, after, () -> newStart.apply(new CodeSimulation()));
+        }
+        return keys.complete(change);
+    }
+
+    /** Profiles and the application's own conditions are not evaluated, so a change to their keys can add or remove beans. */
+    private BeanSetChange findChange(SimulationScope scope) {
+        for (String key : scope.diff.changedKeys())
+            if (key.startsWith("spring.profiles.") || scope.isReadBy(KeyReader.STARTUP, PropertyDiff.nameOf(key)))
+                conditionValues.computeIfAbsent(key, scope.diff::oldValue);
+        BeanSetChange known = conditions.findChange();
+        long changed = conditionValues.entrySet().stream().filter(each -> !scope.diff.newValue(each.getKey()).equals(each.getValue())).count();
+        if (changed == 0 || (changed == 1 && !known.switched().isEmpty())) return known;
+        Set<String> uncertain = new HashSet<>(known.uncertain());
+        scope.listBeans().stream().filter(scope::isSimulated).filter(scope::hasCustomCondition).forEach(uncertain::add);
+        return new BeanSetChange(known.switched(), known.turnedOn(), known.turnedOff(), uncertain, true);
+    }
+
+    private BeanSimulator start(CodeSimulation simulation, SimulationScope scope, BeanSetChange change, PropertyView view) {
+        BeanSimulator beans = new BeanSimulator(simulation, scope, index, change, view);
+        beans.start();
+        return beans;
     }
 
     private static void reject(String bean, String failure, PropertyDiff diff) {
-        throw new IllegalArgumentException("the next start would fail: creating the bean " + bean + " throws " + failure
-                + "; changed keys: "
-                + String.join(
-                        ", ", diff.changedKeys().stream().limit(NAMED_KEYS_MAX).toList())
-                + (diff.changedKeys().size() > NAMED_KEYS_MAX ? " and more" : ""));
+        throw new IllegalArgumentException("the next start would fail: creating the bean " + bean + " throws " + failure + "; changed keys: " + abbreviate(diff.changedKeys()));
     }
 
-    private Optional<String> findFailure(Consumer<BeanSimulator> creation, PropertyView view) {
-        List<PropertiesBean> properties = registry.all();
-        try {
-            return CodeSimulation.findCertainFailure(
-                    simulation -> creation.accept(new BeanSimulator(simulation, context, binder, properties, view)));
-        } catch (RuntimeException | LinkageError e) {
-            LOG.debug("Cannot simulate the creation of a bean", e);
-            return Optional.empty();
-        }
-    }
-
-    /** Returns the beans that read a changed key, those that depend on a changed properties bean, and the beans that they declare. */
-    private List<String> findAffected(PropertyDiff diff) {
-        Set<String> names = new LinkedHashSet<>();
-        for (PropertiesBean each : registry.all()) {
-            if (!diff.hasChanged(each.prefix())) continue;
-            names.add(each.name());
-            names.addAll(List.of(factory.getDependentBeans(each.name())));
-        }
-        reads.findReaders(diff.changedNames())
-                .values()
-                .forEach(readers -> readers.forEach(each -> names.add(each.bean())));
-        for (String name : factory.getBeanDefinitionNames())
-            if (names.contains(factory.getBeanDefinition(name).getFactoryBeanName())) names.add(name);
-        return names.stream()
-                .filter(name -> factory.containsBeanDefinition(name) && !isFramework(declaringClassOf(name)))
-                .toList();
-    }
-
-    private String declaringClassOf(String bean) {
-        BeanDefinition definition = factory.getMergedBeanDefinition(bean);
-        Method method = PropertiesBean.factoryMethodOf(definition);
-        return method == null
-                ? String.valueOf(definition.getBeanClassName())
-                : method.getDeclaringClass().getName();
-    }
-
-    /** The adapters and {@link StartupRules} check the beans that Spring declares. */
-    private static boolean isFramework(String className) {
-        return className.startsWith("org.springframework.");
+    private static String abbreviate(Collection<String> keys) {
+        return keys.stream().limit(NAMED_KEYS_MAX).collect(Collectors.joining(", ")) + (keys.size() > NAMED_KEYS_MAX ? " and more" : "");
     }
 }

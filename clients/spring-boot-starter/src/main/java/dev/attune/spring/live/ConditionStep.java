@@ -1,5 +1,8 @@
 package dev.attune.spring.live;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.stream.Stream;
 import dev.attune.spring.bind.BindFailureFormatter;
 import dev.attune.spring.bind.PropertiesBean;
 import dev.attune.spring.source.PropertyDiff;
@@ -107,22 +110,21 @@ final class ConditionStep implements ReleaseStep {
         }
     }
 
-    /** Returns the classes and {@code @Bean} methods that the values which the calling thread sees certainly turn on. */
-    List<AnnotatedElement> findTurnedOn() {
-        return findSwitched(false).stream()
-                .filter(each -> isCertainlyAdded(each, findSwitched(true)))
-                .flatMap(ConditionalSource::findCertainBeans)
-                .toList();
-    }
+    /** Returns the effect of the values that the calling thread sees. */
+BeanSetChange findChange() {
+ List<ConditionalSource> added = findSwitched(false);
+ List<ConditionalSource> removed = findSwitched(true);
+ if (added.isEmpty() && removed.isEmpty()) return BeanSetChange.NONE;
+ List<String> gone = findBeansOf(removed);
+ return new BeanSetChange(
+  Stream.concat(added.stream(), removed.stream()).map(ConditionalSource::name).toList(),
+  added.stream().filter(each -> isCertainlyAdded(each, removed)).flatMap(ConditionalSource::findCertainBeans).toList(),
+  Set.copyOf(gone),
+  Arrays.stream(factory.getBeanDefinitionNames()).filter(bean -> !certainlyStays(bean, removed)).collect(Collectors.toSet()),
+  !added.isEmpty() || gone.stream().anyMatch(this::isNamedByCondition));
+}
 
-    /** Returns whether a running bean may be missing at the next start, also because its condition is about another bean. */
-    boolean mayBeTurnedOff(String bean) {
-        List<ConditionalSource> removed = findSwitched(true);
-        return (!removed.isEmpty() || !findSwitched(false).isEmpty())
-                && (isTurnedOff(bean) || !certainlyStays(bean, removed));
-    }
-
-    private Optional<String> findInvalidValue(ConditionalSource source) {
+private Optional<String> findInvalidValue(ConditionalSource source) {
         for (ValueInjectionPoint point : source.findCertainValues().toList()) {
             try {
                 // An expression may name a bean that does not exist yet.
@@ -178,9 +180,7 @@ final class ConditionStep implements ReleaseStep {
 
     private Optional<String> findMissingBean(List<ConditionalSource> added, List<ConditionalSource> removed) {
         if (removed.isEmpty()) return Optional.empty();
-        List<String> gone = Arrays.stream(factory.getBeanDefinitionNames())
-                .filter(bean -> removed.stream().map(ConditionalSource::name).anyMatch(sourcesOf(bean)::contains))
-                .toList();
+        List<String> gone = findBeansOf(removed);
         for (String bean : gone) {
             if (isNamedByCondition(bean)) continue;
             for (String dependent : factory.getDependentBeans(bean)) {
@@ -199,7 +199,11 @@ final class ConditionStep implements ReleaseStep {
         return Optional.empty();
     }
 
-    /** A failed condition that names a bean, such as {@code @ConditionalOnMissingBean}, can supply its replacement. */
+    private List<String> findBeansOf(List<ConditionalSource> declaring) {
+return Arrays.stream(factory.getBeanDefinitionNames()).filter(bean -> declaring.stream().map(ConditionalSource::name).anyMatch(sourcesOf(bean)::contains)).toList();
+}
+
+/** A failed condition that names a bean, such as {@code @ConditionalOnMissingBean}, can supply its replacement. */
     private boolean isNamedByCondition(String bean) {
         Pattern name = Pattern.compile("found (different )?beans .*[ (]" + Pattern.quote(bean) + "\\b");
         return report.values().stream()
@@ -212,7 +216,7 @@ final class ConditionStep implements ReleaseStep {
     private boolean certainlyStays(String bean, List<ConditionalSource> removed) {
         if (!factory.containsBeanDefinition(bean)) return false;
         Class<?> type = typeOf(bean);
-        return removed.stream().noneMatch(each -> each.mayProvide(type))
+        return removed.stream().noneMatch(each -> each.element() instanceof Method ? sourcesOf(bean).contains(each.name()) : each.mayProvide(type))
                 && sourcesOf(bean).stream()
                         .map(report::get)
                         .filter(Objects::nonNull)

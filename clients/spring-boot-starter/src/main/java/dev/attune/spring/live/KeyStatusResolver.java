@@ -22,7 +22,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 
 /** Derives the status of each released key from an attempt. The worst finding counts. Not thread-safe. */
 final class KeyStatusResolver {
-    /** Keys that are read before lookups are recorded. */
+    
+
+/** Keys that are read before lookups are recorded. */
     private static final Pattern EARLY_KEYS = Pattern.compile("(attune|debug|trace"
             + "|logging\\.(level|group|config|file|pattern|charset|logback|log4j2|structured|threshold)"
             + "|spring\\.(main|profiles|config|application|output|banner))([.\\[].*)?");
@@ -37,7 +39,9 @@ final class KeyStatusResolver {
         this.reads = reads;
     }
 
-    /** @param queried tests whether a listener asked the event about a key */
+    static boolean isReadEarly(ConfigurationPropertyName key) { return EARLY_KEYS.matcher(key.toString()).matches(); }
+
+/** @param queried tests whether a listener asked the event about a key */
     List<KeyStatus> resolve(ReleaseAttempt attempt, Predicate<String> queried) {
         PropertyDiff diff = attempt.diff();
         Map<ConfigurationPropertyName, Set<KeyReader>> readers = reads.findReaders(diff.changedNames());
@@ -55,7 +59,7 @@ final class KeyStatusResolver {
             ConfigurationPropertyName name = PropertyDiff.nameOf(key);
             boolean listened =
                     queried.test(key) || readers.getOrDefault(name, Set.of()).contains(KeyReader.LISTENER);
-            statuses.add(trackRestart(diff, key, findWorst(attempt, name, listened)));
+            statuses.add(trackRestart(attempt, key, findWorst(attempt, name, listened)));
         }
         return statuses;
     }
@@ -95,7 +99,7 @@ final class KeyStatusResolver {
         return causes;
     }
 
-    private KeyStatus trackRestart(PropertyDiff diff, String key, Finding finding) {
+    private KeyStatus trackRestart(ReleaseAttempt attempt, String key, Finding finding) { PropertyDiff diff = attempt.diff();
         ConfigurationPropertyName name = PropertyDiff.nameOf(key);
         if (finding.effect() != Effect.RESTART_REQUIRED) {
             valuesInUse.remove(name);
@@ -103,7 +107,9 @@ final class KeyStatusResolver {
             valuesInUse.remove(name);
             return new KeyStatus(key, Effect.LIVE, "back at the value in use");
         }
-        return new KeyStatus(key, finding.effect(), finding.detail());
+        // The warning comes first, because a long detail is truncated.
+return new KeyStatus(key, finding.effect(), attempt.findUnverifiedReason(affectedNames(diff, name))
+ .map(reason -> KeyStatus.UNVERIFIED + reason + (finding.detail().isEmpty() ? "" : "; ")).orElse("") + finding.detail());
     }
 
     private static Set<ConfigurationPropertyName> affectedNames(PropertyDiff diff, ConfigurationPropertyName name) {
@@ -129,7 +135,7 @@ final class KeyStatusResolver {
             for (KeyReader reader : attempt.readers(name))
                 if (!explainedReaders.contains(reader) && !explainedBeans.contains(reader.bean()))
                     addForReader(all, reader);
-            if (EARLY_KEYS.matcher(name.toString()).matches())
+            if (isReadEarly(name))
                 all.add(new Finding("", Effect.RESTART_REQUIRED, "read at startup"));
         }
         return all.stream()

@@ -1,5 +1,7 @@
 package dev.attune.spring.live;
 
+import java.util.Optional;
+import java.util.Objects;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.adapter.UndoLog;
 import dev.attune.spring.bind.BindFailureFormatter;
@@ -36,7 +38,7 @@ public final class ReleaseAttempt implements UndoLog {
     private final Map<ConfigurationPropertyName, Finding> adapterFindings = new HashMap<>();
     private final Set<String> modifiedBeans = new HashSet<>();
     private Set<ConfigurationPropertyName> failedKeys = Set.of();
-    private String failedComponent = "";
+    private String failedComponent = ""; private Map<ConfigurationPropertyName, String> unverified = Map.of();
 
     /** The effect of a key on one bean. */
     record Finding(String bean, Effect effect, String detail) {}
@@ -143,7 +145,12 @@ public final class ReleaseAttempt implements UndoLog {
                 (one, other) -> other.effect().severity() > one.effect().severity() ? other : one);
     }
 
-    List<Finding> findings(ConfigurationPropertyName key) {
+    /** Records why the next start was not verified, by key. */
+void reportUnverified(Map<ConfigurationPropertyName, String> reasons) { unverified = reasons; }
+
+Optional<String> findUnverifiedReason(Set<ConfigurationPropertyName> keys) { return keys.stream().map(unverified::get).filter(Objects::nonNull).findFirst(); }
+
+List<Finding> findings(ConfigurationPropertyName key) {
         return findings.getOrDefault(key, List.of());
     }
 

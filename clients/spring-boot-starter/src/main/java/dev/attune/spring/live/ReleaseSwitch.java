@@ -82,8 +82,9 @@ public final class ReleaseSwitch
         if (values != null) steps.add(values.asStep(conditions::isTurnedOff));
         context.getBeanProvider(ReleaseStep.class).orderedStream().forEach(steps::add);
         steps.add(new AdapterStep(enabled, environment));
-        if (environment.getProperty("attune.validation.simulate-startup", Boolean.class, true))
-            steps.add(new BeanCreationStep(context, beans.registry(), connection.reads(), conditions));
+        boolean rejectUnverified = environment.getProperty(BeanCreationStep.REJECT_UNVERIFIED, Boolean.class, false);
+if (rejectUnverified || environment.getProperty("attune.validation.simulate-startup", Boolean.class, true))
+steps.add(new BeanCreationStep(context, beans.registry(), connection.reads(), conditions, enabled, rejectUnverified));
         if (environment.getProperty("attune.signals.enabled", Boolean.class, true))
             connection.signals().ifPresent(signals -> enabled.all()
                     .forEach(adapter -> signals.source(adapter::collectMetrics)));
@@ -254,7 +255,7 @@ public final class ReleaseSwitch
                     + (statuses.size() > LOGGED_KEYS_MAX
                             ? " and " + (statuses.size() - LOGGED_KEYS_MAX) + " more"
                             : "");
-            if (statuses.stream().anyMatch(each -> each.effect().severity() > Effect.LIVE.severity())) LOG.warn(line);
+            if (statuses.stream().anyMatch(each -> each.effect().severity() > Effect.LIVE.severity() || each.detail().startsWith(KeyStatus.UNVERIFIED))) LOG.warn(line);
             else LOG.info(line);
         }
 

@@ -38,7 +38,12 @@ import org.springframework.util.ReflectionUtils;
 final class StartupRules {
     private static final String SERVER = "(management\\.)?server\\.";
     private static final String HEALTH_REGISTRY = "healthContributorRegistry";
-    private static final int PORT_MAX = 65_535;
+    // Every value of these keys that passes its type and its rule lets Spring Boot start.
+private static final Pattern FULLY_CHECKED = Pattern.compile("debug|trace|info\\..*|logging\\.(group|charset)\\..*|spring\\.output\\.ansi\\.enabled"
+ + "|spring\\.main\\.(bannermode|logstartupinfo)|spring\\.jackson\\.(dateformat|timezone|locale|defaultpropertyinclusion)"
+ + "|server\\.(port|address|shutdown|compression\\..*|error\\.include\\w+|servlet\\.session\\.timeout|tomcat\\.acceptcount)"
+ + "|spring\\.lifecycle\\..*|spring\\.servlet\\.multipart\\.max\\w+|management\\.endpoint\\.\\w+\\.show\\w+");
+private static final int PORT_MAX = 65_535;
 
     private static final Map<String, String> CACHE_LIBRARIES = Map.of(
             "redis", "org.springframework.data.redis.cache.RedisCacheManager",
@@ -175,7 +180,10 @@ final class StartupRules {
         }
     }
 
-    private static boolean isDisabled(ConfigurationPropertyName component, Binder values) {
+    /** Returns whether validation knows all of Spring Boot's requirements for a key. */
+static boolean isFullyChecked(ConfigurationPropertyName key) { return FULLY_CHECKED.matcher(key.toString().replace("-", "")).matches(); }
+
+private static boolean isDisabled(ConfigurationPropertyName component, Binder values) {
         return values.bind(component.append("enabled"), Bindable.of(String.class))
                 .map("false"::equalsIgnoreCase)
                 .orElse(false);

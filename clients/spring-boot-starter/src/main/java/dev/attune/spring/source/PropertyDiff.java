@@ -1,5 +1,6 @@
 package dev.attune.spring.source;
 
+import java.util.function.Supplier;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.model.config.FileContent;
@@ -238,7 +239,11 @@ public final class PropertyDiff {
 
     /** Runs {@code test} while the calling thread sees the old snapshot. */
     public boolean testOldValues(Predicate<PropertyView> test) {
-        return connection.inspect(application, change.before(), () -> test.test(before));
+        return readOldValues(() -> test.test(before));
+}
+
+/** Runs {@code reader} while the calling thread sees the old snapshot. */
+public <T> T readOldValues(Supplier<T> reader) { return connection.inspect(application, change.before(), reader);
     }
 
     /** Returns the view for binding the old values. The calling thread must see the old snapshot. */

@@ -149,7 +149,7 @@ public final class PropertyView {
      *
      * @param references receives every key that was looked up
      */
-    String resolveForComparison(String text, Set<String> references) {
+    public String resolveForComparison(String text, Set<String> references) {
         if (!text.contains("${")) return text;
         MutablePropertySources recording = new MutablePropertySources();
         recording.addFirst(new PropertySource<Object>("references") {

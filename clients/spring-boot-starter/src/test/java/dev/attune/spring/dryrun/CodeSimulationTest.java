@@ -167,7 +167,7 @@ class CodeSimulationTest {
 
     private static Optional<String> simulate(Method sample, long x, int b) {
         return CodeSimulation.findCertainFailure(
-                simulation -> simulation.invoke(SpecialValue.NULL, sample, List.of(x, b)));
+                "sample", simulation -> simulation.runPart("sample", () -> simulation.invoke(SpecialValue.NULL, sample, List.of(x, b))));
     }
 
     @ParameterizedTest

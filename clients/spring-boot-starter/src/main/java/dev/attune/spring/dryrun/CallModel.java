@@ -1,0 +1,13 @@
+package dev.attune.spring.dryrun;
+
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+/** Supplies the results of calls whose code is not interpreted, such as the lookup of a bean. */
+@FunctionalInterface
+public interface CallModel {
+    /** A model that knows no call. */
+    CallModel NONE = (owner, method, arguments) -> null;
+
+    /** Returns null if the model does not know the call. The arguments begin with the receiver, if there is one. */
+    @Nullable Object call(Class<?> owner, String method, List<Object> arguments);
+}

@@ -564,6 +564,8 @@ export const en = {
   fileDeleted: "This file was deleted.",
   content: "Content",
   overlays: "Overlays",
+  rejectedStillPublished:
+    "Instances rejected this release, but it is still published. New and restarted instances load it, and fail to start if it is invalid. Roll back to the last good release under History.",
   canaryActive: "Some instances get other content through a canary rule.",
   upload: "Upload",
   download: "Download",

@@ -546,6 +546,8 @@ export const zh: Words = {
   fileDeleted: "此文件已删除。",
   content: "内容",
   overlays: "集群配置",
+  rejectedStillPublished:
+    "有实例拒绝了此版本，但它仍是当前版本。新启动或重启的实例会加载它；如果配置无效，这些实例将无法启动。请在“历史版本”中回滚到上一个正常版本。",
   canaryActive: "部分实例通过灰度规则获得不同的内容。",
   upload: "上传",
   download: "下载",

@@ -36,6 +36,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
   const rules = canary.value?.rules ?? [];
   const overlays = useFiles(env, app).value?.files.filter((other) => other.file === file.file) ?? [];
   const rollout = useRolloutOf([file]);
+  const rejected = instances?.counts.some((count) => count.release === release && count.state === "rejected");
   const tabs = [
     { id: "content", name: t.content },
     { id: "releases", name: t.history },
@@ -66,6 +67,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
           {t.lockedBy(rollout.number)}
         </Notice>
       )}
+      {rejected && !rollout && <Notice tone="failed">{t.rejectedStillPublished}</Notice>}
       {tab === "content" && rules.length > 0 && (
         <Notice tone="active" action={<Button label={t.open} href={at.file(file, { tab: "gray" })} />}>
           {t.canaryActive}

@@ -93,7 +93,8 @@ final class AttuneCliTest {
         assertThat(run("port=1", "put", "prod/orders/app.properties")).isZero();
 
         assertThat(err())
-                .contains("needs a restart on 1 of 2 instances: port (Tomcat)", "effect unknown on 1 instances").contains("next start not verified: path; restart one instance");
+                .contains("needs a restart on 1 of 2 instances: port (Tomcat)", "effect unknown on 1 instances")
+                .contains("next start not verified: path; restart one instance");
     }
 
     @Test
@@ -104,7 +105,11 @@ final class AttuneCliTest {
         assertThat(run("a=1", "put", "prod/orders/app.properties")).isZero();
         assertThat(err())
                 .contains("no file defines ${nowhere}")
-                .contains("1 of 2 instances rejected release 3 and keep the one they had: size: too large").contains("release 3 is still published", "fail to start", "attune rollback prod/orders/app.properties RELEASE");
+                .contains("1 of 2 instances rejected release 3 and keep the one they had: size: too large")
+                .contains(
+                        "release 3 is still published",
+                        "fail to start",
+                        "attune rollback prod/orders/app.properties RELEASE");
 
         answer(200, made + "\"applied\":0,\"rejected\":2}");
         environment.remove("ATTUNE_ENDPOINTS");

@@ -1,56 +1,58 @@
 package dev.attune.spring;
 
-import org.springframework.beans.factory.annotation.Autowired;
-import java.util.Map;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.event.EventListener;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.springframework.validation.annotation.Validated;
-import org.junit.jupiter.api.Timeout;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.util.Assert;
-import java.io.IOException;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import dev.attune.spring.autoconfigure.AttuneAutoConfiguration;
-import dev.attune.testkit.TestServer;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.core.io.Resource;
-import java.nio.file.Path;
-import org.springframework.core.env.Environment;
-import dev.attune.spring.live.Live;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import org.springframework.context.ApplicationContext;
-import java.util.HashMap;
-import jakarta.validation.constraints.AssertTrue;
-import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import java.nio.file.Files;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.beans.factory.ObjectProvider;
-import java.util.List;
-import org.springframework.context.ConfigurableApplicationContext;
-import dev.attune.model.config.KeyStatus;
-import org.springframework.beans.factory.annotation.Value;
-import java.util.Set;
-import org.springframework.boot.CommandLineRunner;
-import java.util.stream.Collectors;
-import org.springframework.core.annotation.Order;
-import dev.attune.client.config.Config;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.springframework.context.annotation.Conditional;
-import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.context.annotation.Import;
-import jakarta.annotation.PostConstruct;
-import org.junit.jupiter.api.AfterAll;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
 import static dev.attune.spring.Started.app;
 import static dev.attune.spring.Started.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.attune.client.config.Config;
+import dev.attune.model.config.KeyStatus;
+import dev.attune.spring.autoconfigure.AttuneAutoConfiguration;
+import dev.attune.spring.live.Live;
+import dev.attune.testkit.TestServer;
+import jakarta.annotation.PostConstruct;
+import jakarta.validation.constraints.AssertTrue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.Resource;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.Assert;
+import org.springframework.validation.annotation.Validated;
 
 /** Compares votes with real starts where the outcome depends on other beans, or on code that cannot be simulated. */
 @Timeout(120)
@@ -61,16 +63,22 @@ class NextStartAcrossBeansTest {
     private static ConfigurableApplicationContext context;
     private static int releases;
 
-    interface Payment { String name(); }
+    interface Payment {
+        String name();
+    }
 
     static class Tenants {
         final Set<String> names;
 
-        Tenants(@Value("${tenants:a,b}") Set<String> names) { this.names = names; }
+        Tenants(@Value("${tenants:a,b}") Set<String> names) {
+            this.names = names;
+        }
     }
 
     static class GuestTenant {
-        GuestTenant(ObjectProvider<Tenants> tenants, @Value("${guest:g}") String name) { tenants.getObject().names.add(name); }
+        GuestTenant(ObjectProvider<Tenants> tenants, @Value("${guest:g}") String name) {
+            tenants.getObject().names.add(name);
+        }
     }
 
     static class Till {
@@ -89,22 +97,39 @@ class NextStartAcrossBeansTest {
         int size = 1;
         Path directory = Path.of(".");
 
-        Quota() { EFFECTS.add("quota"); }
+        Quota() {
+            EFFECTS.add("quota");
+        }
 
-        public void setSize(int size) { this.size = size; }
+        public void setSize(int size) {
+            this.size = size;
+        }
 
-        public void setDirectory(Path directory) { this.directory = directory; }
+        public void setDirectory(Path directory) {
+            this.directory = directory;
+        }
 
         @AssertTrue
-        boolean isSmall() { return size < 100; }
+        boolean isSmall() {
+            return size < 100;
+        }
     }
 
     static class Importer {
-        @Value("${greeting:hi}") String greeting;
-        @Value("${folder:.}") String folder;
-        @Value("${template:classpath:java/lang/Object.class}") Resource template;
-        @Value("#{'${columns:a,b}'.split(',')}") List<String> columns;
-        @Autowired Live<Quota> quota;
+        @Value("${greeting:hi}")
+        String greeting;
+
+        @Value("${folder:.}")
+        String folder;
+
+        @Value("${template:classpath:java/lang/Object.class}")
+        Resource template;
+
+        @Value("#{'${columns:a,b}'.split(',')}")
+        List<String> columns;
+
+        @Autowired
+        Live<Quota> quota;
 
         @PostConstruct
         void load() throws IOException {
@@ -119,30 +144,57 @@ class NextStartAcrossBeansTest {
         }
     }
 
+    static class Plugins {
+        final Set<String> names = new HashSet<>();
+    }
+
+    static class PluginLoader {
+        PluginLoader(ApplicationContext beans) {
+            if (EFFECTS.size() < 1_000) beans.getBean(Plugins.class).names.add("late");
+        }
+    }
+
     static class OnCrypto implements Condition {
         @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) { return context.getEnvironment().containsProperty("crypto"); }
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return context.getEnvironment().containsProperty("crypto");
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
     @ImportAutoConfiguration({AttuneAutoConfiguration.class, PropertyPlaceholderAutoConfiguration.class})
     @EnableConfigurationProperties(Quota.class)
-    @Import({Tenants.class, GuestTenant.class, Till.class, Importer.class})
+    @Import({Tenants.class, GuestTenant.class, Till.class, Importer.class, Plugins.class, PluginLoader.class})
     static class Application {
         @Bean
-        Payment card() { return () -> "card"; }
+        Payment card() {
+            return () -> "card";
+        }
 
         @Bean
         @Order(1)
         @ConditionalOnProperty(name = "bank", matchIfMissing = true)
-        Payment bank() { return () -> "bank"; }
+        Payment bank() {
+            return () -> "bank";
+        }
 
         @Bean
         @Conditional(OnCrypto.class)
-        Payment crypto() { return () -> "crypto"; }
+        Payment crypto() {
+            return () -> "crypto";
+        }
 
         @Bean
-        CommandLineRunner check(ApplicationContext beans, @Value("${refund:card}") String refund, @Value("${codec:java.lang.String}") String codec) {
+        Boolean plugin(Plugins plugins, @Value("${plugin:}") String name) {
+            Assert.isTrue(name.isEmpty() || plugins.names.contains(name), "no such plugin");
+            return true;
+        }
+
+        @Bean
+        CommandLineRunner check(
+                ApplicationContext beans,
+                @Value("${refund:card}") String refund,
+                @Value("${codec:java.lang.String}") String codec) {
             return arguments -> {
                 Assert.hasText(beans.getBean(refund, Payment.class).name(), "no name");
                 EFFECTS.add(Class.forName(codec));
@@ -158,7 +210,10 @@ class NextStartAcrossBeansTest {
     }
 
     @AfterAll
-    static void stop() throws Exception { context.close(); server.close(); }
+    static void stop() throws Exception {
+        context.close();
+        server.close();
+    }
 
     /** Returns the reason for the rejection, or else the details of the unverified keys. */
     private static String vote(ConfigurableApplicationContext voter, String text) throws InterruptedException {
@@ -170,14 +225,20 @@ class NextStartAcrossBeansTest {
         assertThat(EFFECTS).isEmpty();
         assertThat(voter.getBean(Tenants.class).names).containsExactly("a", "b", "g");
         Config config = voter.getBean(Config.class);
-        if (config.rejectedUpdate().isPresent()) return "rejected: " + config.rejectedUpdate().orElseThrow().reason();
+        if (config.rejectedUpdate().isPresent())
+            return "rejected: " + config.rejectedUpdate().orElseThrow().reason();
         Started.awaitStatus(voter, marker, KeyStatus.Effect.NOT_READ);
-        return config.keyStatuses().stream().filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED))
-                .map(each -> each.key() + " " + each.detail()).collect(Collectors.joining());
+        return config.keyStatuses().stream()
+                .filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED))
+                .map(each -> each.key() + " " + each.detail())
+                .collect(Collectors.joining());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             pay: cash                  | false | rejected.*no such payment.*
             first: card                | false | rejected.*not first.*
             tenant: z                  | false | rejected.*no such tenant.*
@@ -192,12 +253,16 @@ class NextStartAcrossBeansTest {
             folder: missing            | false | folder next start not verified: in bean .*Importer.*
             quota.directory: missing   | false | quota.directory next start not verified: .*Importer.*Files.size.*
             pay: crypto, crypto: true  | true  | crypto next start not verified.*
+            plugin: late               | true  | plugin next start not verified.*
+            spring.config.import: "attune:none.yaml" | false | spring.config.import next start not verified.*
             tenant: z, guest: z        | true  | ''
             pay: bank, first: bank, refund: bank, tenants: c, tenant: c, greeting: hello, quota.size: 2 | true | ''
             """)
-    void releaseThatStopsTheNextStart_isRejectedOrUnverified(String text, boolean starts, String outcome) throws Exception {
+    void releaseThatStopsTheNextStart_isRejectedOrUnverified(String text, boolean starts, String outcome)
+            throws Exception {
         String vote = vote(context, text);
-        Throwable nextStart = catchThrowable(() -> app(server, "across", Application.class, "attune.instance.id=second").close());
+        Throwable nextStart = catchThrowable(() -> app(server, "across", Application.class, "attune.instance.id=second")
+                .close());
 
         assertThat(nextStart == null).as("%s", nextStart).isEqualTo(starts);
         assertThat(vote).matches(outcome);
@@ -206,8 +271,10 @@ class NextStartAcrossBeansTest {
     @Test
     void rejectUnverified_acceptsOnlyVerifiedChanges() throws Exception {
         server.put("test", "strict", "application.yaml", "a: 1");
-        try (ConfigurableApplicationContext strict = app(server, "strict", Application.class, "attune.validation.reject-unverified=true")) {
-            assertThat(vote(strict, "folder: missing")).matches("rejected.*reject-unverified is set: folder .*Importer.*");
+        try (ConfigurableApplicationContext strict =
+                app(server, "strict", Application.class, "attune.validation.reject-unverified=true")) {
+            assertThat(vote(strict, "folder: missing"))
+                    .matches("rejected.*reject-unverified is set: folder .*Importer.*");
             assertThat(vote(strict, "spring.main.lazy-initialization: true")).contains("reject-unverified is set");
             assertThat(vote(strict, "greeting: hello, pay: bank")).isEmpty();
         }

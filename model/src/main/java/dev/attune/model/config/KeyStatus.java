@@ -19,9 +19,9 @@ public record KeyStatus(String key, Effect effect, String detail) {
     public static final int DETAIL_LENGTH_MAX = 500;
 
     /** The start of a detail if the instance could not check that the application starts with the new value. */
-public static final String UNVERIFIED = "next start not verified: ";
+    public static final String UNVERIFIED = "next start not verified: ";
 
-/** The effect of a changed key. The ordinal is the wire number. */
+    /** The effect of a changed key. The ordinal is the wire number. */
     public enum Effect {
         /** The running application uses the new value. */
         LIVE(2),

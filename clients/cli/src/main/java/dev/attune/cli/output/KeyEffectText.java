@@ -44,9 +44,12 @@ public final class KeyEffectText {
                     .add(each.key());
         List<String> parts = new ArrayList<>();
         byEffect.forEach((effect, keys) -> parts.add(effect + ": " + join(keys)));
-        List<String> unverified = file.keys().stream().filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED)).map(InstanceStatus.Key::key).toList();
-if (!unverified.isEmpty()) parts.add(KeyStatus.UNVERIFIED + join(unverified));
-if (file.keysOmitted() != null) parts.add(file.keysOmitted() + " not listed");
+        List<String> unverified = file.keys().stream()
+                .filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED))
+                .map(InstanceStatus.Key::key)
+                .toList();
+        if (!unverified.isEmpty()) parts.add(KeyStatus.UNVERIFIED + join(unverified));
+        if (file.keysOmitted() != null) parts.add(file.keysOmitted() + " not listed");
         return String.join("; ", parts);
     }
 }

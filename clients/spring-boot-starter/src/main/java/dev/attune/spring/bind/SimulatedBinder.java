@@ -1,8 +1,5 @@
 package dev.attune.spring.bind;
 
-import java.util.HashSet;
-import java.util.function.Function;
-import org.springframework.core.annotation.MergedAnnotations;
 import dev.attune.spring.dryrun.CodeSimulation;
 import dev.attune.spring.dryrun.SpecialValue;
 import dev.attune.spring.source.PropertyDiff;
@@ -15,11 +12,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -29,25 +28,33 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
 /** Binds a properties bean in a {@link CodeSimulation}. Spring Boot converts the values; constructors and setters are interpreted. */
 public final class SimulatedBinder {
     private static final Method PUT_ALL = ClassUtils.getMethod(Map.class, "putAll", Map.class);
-private static final Method CLEAR = ClassUtils.getMethod(Collection.class, "clear");
-private static final Method ADD_ALL = ClassUtils.getMethod(Collection.class, "addAll", Collection.class);
+    private static final Method CLEAR = ClassUtils.getMethod(Collection.class, "clear");
+    private static final Method ADD_ALL = ClassUtils.getMethod(Collection.class, "addAll", Collection.class);
 
-    private final CodeSimulation simulation; private final Function<ConfigurationPropertyName, String> versions;
+    private final CodeSimulation simulation;
+    private final Function<ConfigurationPropertyName, String> versions;
     private final ReleaseBinder binder;
     private final PropertiesBean bean;
     private final PropertyView view;
 
     /**
- * The calling thread must see the snapshot of {@code view}.
- *
- * @param versions returns a text that differs between two simulations if a value at or below a key differs
- */
-public SimulatedBinder(CodeSimulation simulation, ReleaseBinder binder, PropertiesBean bean, PropertyView view, Function<ConfigurationPropertyName, String> versions) { this.versions = versions;
+     * The calling thread must see the snapshot of {@code view}.
+     *
+     * @param versions returns a text that differs between two simulations if a value at or below a key differs
+     */
+    public SimulatedBinder(
+            CodeSimulation simulation,
+            ReleaseBinder binder,
+            PropertiesBean bean,
+            PropertyView view,
+            Function<ConfigurationPropertyName, String> versions) {
+        this.versions = versions;
         this.simulation = simulation;
         this.binder = binder;
         this.bean = bean;
@@ -65,19 +72,25 @@ public SimulatedBinder(CodeSimulation simulation, ReleaseBinder binder, Properti
     }
 
     /** Evaluates the {@code @AssertTrue} methods of a bound bean, which usually compare several of its fields. */
-public void checkAssertions(Object target) {
- if (!bean.isValidated()) return;
- for (Method method : bean.type().getDeclaredMethods()) {
-  boolean asserted = method.getName().matches("(is|get|has).+") && method.getParameterCount() == 0 && MergedAnnotations.from(method).stream()
-    .anyMatch(each -> each.getType().getSimpleName().equals("AssertTrue") && each.hasDefaultValue("groups"));
-  if (asserted && simulation.invoke(target, method, List.of()) instanceof Integer result && result == 0)
-   throw CodeSimulation.createException(IllegalStateException.class, "@AssertTrue " + method.getName() + "() is false");
- }
-}
+    public void checkAssertions(Object target) {
+        if (!bean.isValidated()) return;
+        for (Method method : bean.type().getDeclaredMethods()) {
+            boolean asserted = method.getName().matches("(is|get|has).+")
+                    && method.getParameterCount() == 0
+                    && MergedAnnotations.from(method).stream()
+                            .anyMatch(each -> each.getType().getSimpleName().equals("AssertTrue")
+                                    && each.hasDefaultValue("groups"));
+            if (asserted && simulation.invoke(target, method, List.of()) instanceof Integer result && result == 0)
+                throw CodeSimulation.createException(
+                        IllegalStateException.class, "@AssertTrue " + method.getName() + "() is false");
+        }
+    }
 
-private Object createStandIn(ConfigurationPropertyName key) { return simulation.createStandIn(versions.apply(key)); }
+    private Object createStandIn(ConfigurationPropertyName key) {
+        return simulation.createStandIn(versions.apply(key));
+    }
 
-private Object create(ConfigurationPropertyName prefix, ResolvableType type) {
+    private Object create(ConfigurationPropertyName prefix, ResolvableType type) {
         Constructor<?> constructor = BindableProperty.findBindConstructor(Bindable.of(type), true);
         if (constructor == null) {
             Object created = simulation.construct(BeanUtils.getResolvableConstructor(type.toClass()), List.of());
@@ -112,7 +125,8 @@ private Object create(ConfigurationPropertyName prefix, ResolvableType type) {
     private void bind(ConfigurationPropertyName prefix, Object target) {
         Class<?> type = simulation.manage(target, false).orElse(null);
         if (type == null || Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
-            simulation.forget(target); simulation.forget(createStandIn(prefix));
+            simulation.forget(target);
+            simulation.forget(createStandIn(prefix));
             return;
         }
         // Spring Boot calls setters in this order.
@@ -141,11 +155,11 @@ private Object create(ConfigurationPropertyName prefix, ResolvableType type) {
         else if (value instanceof HashMap<?, ?> || value instanceof EnumMap<?, ?> || value instanceof TreeMap<?, ?>)
             simulation.invoke(value, PUT_ALL, List.of(read(key, property.toBindable())));
         else if (value instanceof ArrayList<?> || value instanceof HashSet<?>) {
- Object elements = read(key, property.toBindable());
- if (elements == SpecialValue.NULL) return;
- simulation.invoke(value, CLEAR, List.of());
- simulation.invoke(value, ADD_ALL, List.of(elements));
-} else bind(key, value);
+            Object elements = read(key, property.toBindable());
+            if (elements == SpecialValue.NULL) return;
+            simulation.invoke(value, CLEAR, List.of());
+            simulation.invoke(value, ADD_ALL, List.of(elements));
+        } else bind(key, value);
         if (setter != null && value != SpecialValue.NULL) simulation.invoke(target, setter, List.of(value));
     }
 
@@ -154,11 +168,11 @@ private Object create(ConfigurationPropertyName prefix, ResolvableType type) {
     }
 
     private Object read(ConfigurationPropertyName key, Bindable<?> target) {
- Object value = convert(key, target);
- return value == SpecialValue.UNKNOWN ? createStandIn(key) : value;
-}
+        Object value = convert(key, target);
+        return value == SpecialValue.UNKNOWN ? createStandIn(key) : value;
+    }
 
-private Object convert(ConfigurationPropertyName key, Bindable<?> target) {
+    private Object convert(ConfigurationPropertyName key, Bindable<?> target) {
         ResolvableType type = target.getType();
         Class<?> raw = type.toClass();
         if (!view.hasValueBelow(key)

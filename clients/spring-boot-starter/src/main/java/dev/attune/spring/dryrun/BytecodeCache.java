@@ -36,19 +36,21 @@ final class BytecodeCache {
     }
 
     /** Returns the implementation that runs when a method of {@code owner} is called on an object of {@code type}. */
-static MethodCode findCalled(Class<?> owner, Class<?> type, String signature) {
- return findDeclared(owner, signature).filter(each -> each.isPrivate).orElseGet(() -> findInherited(type, signature));
-}
+    static MethodCode findCalled(Class<?> owner, Class<?> type, String signature) {
+        return findDeclared(owner, signature)
+                .filter(each -> each.isPrivate)
+                .orElseGet(() -> findInherited(type, signature));
+    }
 
-private static MethodCode findInherited(Class<?> type, String signature) {
+    private static MethodCode findInherited(Class<?> type, String signature) {
         for (Class<?> each = type; each != null; each = each.getSuperclass()) {
             Optional<MethodCode> code = findDeclared(each, signature);
             if (code.isPresent())
                 return code.filter(found -> !found.instructions.isEmpty()).orElseThrow(UndecidableException::new);
         }
-// With several supertypes, another interface may override a default method.
-if (type.getSuperclass() != Object.class || type.getInterfaces().length != 1) throw new UndecidableException();
-return findInherited(type.getInterfaces()[0], signature);
+        // With several supertypes, another interface may override a default method.
+        if (type.getSuperclass() != Object.class || type.getInterfaces().length != 1) throw new UndecidableException();
+        return findInherited(type.getInterfaces()[0], signature);
     }
 
     /** Returns whether a class or its superclasses change a field outside of their constructors and its setter. */

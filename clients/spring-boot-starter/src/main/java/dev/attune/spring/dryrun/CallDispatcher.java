@@ -1,17 +1,16 @@
 package dev.attune.spring.dryrun;
 
-import org.springframework.asm.Type;
 import java.io.PrintStream;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.Opcodes;
+import org.springframework.asm.Type;
 
 /**
  * Decides for each call whether it is interpreted, really runs, or is skipped. A skipped call is assumed to succeed: its result is unknown
@@ -23,7 +22,8 @@ final class CallDispatcher {
     private static final int STEPS_MAX = 50_000;
     // One call into a library must not use up the steps of the checks that follow it.
     private static final int LIBRARY_STEPS_MAX = 2_000;
-    private static final ClassNamePattern LOGGING = new ClassNamePattern("(org\\.slf4j|org\\.apache\\.(commons\\.)?logging|java\\.util\\.logging)\\..*");
+    private static final ClassNamePattern LOGGING =
+            new ClassNamePattern("(org\\.slf4j|org\\.apache\\.(commons\\.)?logging|java\\.util\\.logging)\\..*");
     private static final ClassNamePattern PLATFORM = new ClassNamePattern(
             "(?!.*BuilderImpl)(jdk|sun|java\\.(io|nio|security|lang\\.(invoke|reflect)))\\..*|java\\.lang\\.(System|Runtime|Class)");
 
@@ -31,8 +31,8 @@ final class CallDispatcher {
     private final Set<Class<?>> beanClasses = new HashSet<>();
     private final BooleanSupplier guesses;
     CallModel model = CallModel.NONE;
-private boolean inLibrary;
-private int depth;
+    private boolean inLibrary;
+    private int depth;
     private int steps;
     private int stepLimit = STEPS_MAX;
 
@@ -46,37 +46,41 @@ private int depth;
     }
 
     /** Runs a part with its own trace and limits. A part can start while another one waits for its result. */
-Object runPart(SimulationTrace trace, Supplier<Object> part) {
- SimulationTrace outerTrace = heap.trace;
- String outerDestination = heap.destination;
- boolean outerInLibrary = inLibrary;
- int outerDepth = depth;
- int outerSteps = steps;
- int outerLimit = stepLimit;
- heap.trace = trace;
- heap.destination = "Spring";
- inLibrary = false;
- depth = 0;
- steps = 0;
- stepLimit = STEPS_MAX;
- try {
-  return part.get();
- } catch (SimulatedException thrown) {
-  if (trace.failure == null) trace.failure = thrown.getMessage();
-  return SpecialValue.UNKNOWN;
- } finally {
-  trace.steps += steps;
-  heap.trace = outerTrace;
-  heap.destination = outerDestination;
-  inLibrary = outerInLibrary;
-  depth = outerDepth;
-  steps = outerSteps;
-  stepLimit = outerLimit;
- }
-}
+    Object runPart(SimulationTrace trace, Supplier<Object> part) {
+        SimulationTrace outerTrace = heap.trace;
+        String outerDestination = heap.destination;
+        boolean outerInLibrary = inLibrary;
+        int outerDepth = depth;
+        int outerSteps = steps;
+        int outerLimit = stepLimit;
+        heap.trace = trace;
+        heap.destination = "Spring";
+        inLibrary = false;
+        depth = 0;
+        steps = 0;
+        stepLimit = STEPS_MAX;
+        try {
+            return part.get();
+        } catch (SimulatedException thrown) {
+            if (trace.failure == null) trace.failure = thrown.getMessage();
+            return SpecialValue.UNKNOWN;
+        } finally {
+            trace.steps += steps;
+            heap.trace = outerTrace;
+            heap.destination = outerDestination;
+            inLibrary = outerInLibrary;
+            depth = outerDepth;
+            steps = outerSteps;
+            stepLimit = outerLimit;
+        }
+    }
 
-/** Records that some code of a class may run without being interpreted. */
-void markSkipped(Class<?> type) { if (beanClasses.contains(type)) heap.markSkipped(type); }
+    /** Records that a method may run without being interpreted. */
+    void markSkipped(MethodCode code) {
+        SkippedCode summary = code.summarize();
+        heap.markSkipped(summary.members);
+        model.skip(summary.members, summary.literals);
+    }
 
     void countStep() {
         if (++steps > stepLimit) throw new UndecidableException();
@@ -86,7 +90,7 @@ void markSkipped(Class<?> type) { if (beanClasses.contains(type)) heap.markSkipp
     boolean guessBranch(Class<?> owner) {
         if (!beanClasses.contains(owner)) throw new UndecidableException();
         heap.trace.unknownBranch = true;
-return guesses.getAsBoolean();
+        return guesses.getAsBoolean();
     }
 
     /** Returns the result, or the new object for a constructor. The arguments begin with the receiver, if there is one. */
@@ -98,30 +102,35 @@ return guesses.getAsBoolean();
             return new SimulatedException(owner, findMessage(arguments));
         if (LOGGING.matches(owner))
             return target.name().matches("is\\w+Enabled") ? Integer.valueOf(0) : SpecialValue.UNKNOWN;
-        if (target.name().equals("getClass") || (owner == PrintStream.class && target.name().matches("print(ln)?"))) return SpecialValue.UNKNOWN;
+        if (target.name().equals("getClass")
+                || (owner == PrintStream.class && target.name().matches("print(ln)?"))) return SpecialValue.UNKNOWN;
 
-boolean real = ValueTypes.isRunnable(owner, target.name())
- && (constructor ? SimulatedHeap.typeOf(receiver) == owner : !(receiver instanceof SimulatedObject));
-String outerDestination = heap.destination;
-if (!inLibrary) heap.destination = constructor ? "new " + owner.getSimpleName() : owner.getSimpleName() + "." + target.name();
-try {
- Object modeled = receiver instanceof SimulatedObject object && object.standIn != null ? object.standIn.methods().call(owner, target.name(), arguments) : null;
- if (modeled == null) modeled = model.call(owner, target.name(), arguments);
- if (modeled != null) return modeled;
- if (real) return RealCalls.call(heap, owner, target, arguments);
- Object result = interpret(resolve(opcode, owner, target, receiver), target.descriptor(), arguments);
- return constructor ? receiver : result;
-} catch (SimulatedException thrown) {
- throw thrown;
-} catch (RuntimeException | LinkageError undecidable) {
- heap.escapeAll(arguments);
- return constructor && !real ? receiver : SpecialValue.UNKNOWN;
-} finally {
- heap.destination = outerDestination;
-}
-}
+        boolean real = ValueTypes.isRunnable(owner, target.name())
+                && (constructor ? SimulatedHeap.typeOf(receiver) == owner : !(receiver instanceof SimulatedObject));
+        String outerDestination = heap.destination;
+        if (!inLibrary)
+            heap.destination =
+                    constructor ? "new " + owner.getSimpleName() : owner.getSimpleName() + "." + target.name();
+        try {
+            Object modeled = receiver instanceof SimulatedObject object && object.standIn != null
+                    ? object.standIn.methods().call(owner, target.name(), arguments)
+                    : null;
+            if (modeled == null) modeled = model.call(owner, target.name(), arguments);
+            if (modeled != null) return modeled;
+            if (real) return RealCalls.call(heap, owner, target, arguments);
+            Object result = interpret(resolve(opcode, owner, target, receiver), target.descriptor(), arguments);
+            return constructor ? receiver : result;
+        } catch (SimulatedException thrown) {
+            throw thrown;
+        } catch (RuntimeException | LinkageError undecidable) {
+            heap.escapeAll(arguments);
+            return constructor && !real ? receiver : SpecialValue.UNKNOWN;
+        } finally {
+            heap.destination = outerDestination;
+        }
+    }
 
-private static @Nullable String findMessage(List<Object> arguments) {
+    private static @Nullable String findMessage(List<Object> arguments) {
         for (Object each : arguments) {
             if (each instanceof String text) return text;
             if (each instanceof SimulatedException cause) return cause.getMessage();
@@ -134,7 +143,8 @@ private static @Nullable String findMessage(List<Object> arguments) {
                 ? !ValueTypes.isRunnable(owner, "")
                 : receiver instanceof SimulatedObject
                         || (receiver instanceof Enum<?> && receiver != SpecialValue.UNKNOWN);
-        if (!interpretable || SimulatedObject.isStandIn(receiver) || PLATFORM.matches(owner)) throw new UndecidableException();
+        if (!interpretable || SimulatedObject.isStandIn(receiver) || PLATFORM.matches(owner))
+            throw new UndecidableException();
         boolean virtual = opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE;
         String signature = target.name() + target.descriptor();
         MethodCode code = BytecodeCache.findCalled(owner, virtual ? SimulatedHeap.typeOf(receiver) : owner, signature);
@@ -149,22 +159,25 @@ private static @Nullable String findMessage(List<Object> arguments) {
         int outerLimit = stepLimit;
         if (!beanClasses.contains(code.owner)) stepLimit = Math.min(stepLimit, steps + LIBRARY_STEPS_MAX);
         MethodInterpreter interpreter = new MethodInterpreter(this, code, descriptor, arguments);
-boolean outerInLibrary = inLibrary;
-inLibrary |= !beanClasses.contains(code.owner);
-depth++;
-try {
- return interpreter.run();
-} catch (SimulatedException thrown) {
- throw thrown;
-} catch (RuntimeException | LinkageError undecidable) {
- markSkipped(code.owner);
- int receivers = arguments.size() - Type.getArgumentTypes(descriptor).length;
- if (receivers > 0) heap.escapeReceiver(arguments.get(0), code);
- heap.escapeAll(Stream.concat(arguments.stream().skip(receivers), interpreter.listLiveValues().filter(each -> receivers == 0 || each != arguments.get(0))).toList());
- return SpecialValue.UNKNOWN;
-} finally {
- inLibrary = outerInLibrary;
- depth--;
+        boolean outerInLibrary = inLibrary;
+        inLibrary |= !beanClasses.contains(code.owner);
+        depth++;
+        try {
+            return interpreter.run();
+        } catch (SimulatedException thrown) {
+            throw thrown;
+        } catch (RuntimeException | LinkageError undecidable) {
+            markSkipped(code);
+            int receivers = arguments.size() - Type.getArgumentTypes(descriptor).length;
+            if (receivers > 0) heap.escapeReceiver(arguments.get(0), code);
+            heap.escapeAll(Stream.concat(
+                            arguments.stream().skip(receivers),
+                            interpreter.listLiveValues().filter(each -> receivers == 0 || each != arguments.get(0)))
+                    .toList());
+            return SpecialValue.UNKNOWN;
+        } finally {
+            inLibrary = outerInLibrary;
+            depth--;
             stepLimit = outerLimit;
         }
     }
@@ -172,13 +185,15 @@ try {
     private void initialize(Class<?> type) {
         if (PLATFORM.matches(type)) return;
         Object result;
-try {
- result = runPart(new SimulationTrace(), () -> BytecodeCache.findDeclared(type, "<clinit>()V").map(code -> interpret(code, "()V", List.of())).orElse(SpecialValue.NULL));
-} catch (RuntimeException | LinkageError unreadable) {
- return;
-}
-// The remaining constants are unknown, and so is a half-filled switch table.
-if (result == SpecialValue.UNKNOWN && type.isSynthetic())
- for (Field each : type.getDeclaredFields()) heap.escape(heap.readStatic(each));
+        try {
+            result = runPart(new SimulationTrace(), () -> BytecodeCache.findDeclared(type, "<clinit>()V")
+                    .map(code -> interpret(code, "()V", List.of()))
+                    .orElse(SpecialValue.NULL));
+        } catch (RuntimeException | LinkageError unreadable) {
+            return;
+        }
+        // The remaining constants are unknown, and so is a half-filled switch table.
+        if (result == SpecialValue.UNKNOWN && type.isSynthetic())
+            for (Field each : type.getDeclaredFields()) heap.escape(heap.readStatic(each));
     }
 }

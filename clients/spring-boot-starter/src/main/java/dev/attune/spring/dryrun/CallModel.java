@@ -1,7 +1,9 @@
 package dev.attune.spring.dryrun;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** Supplies the results of calls whose code is not interpreted, such as the lookup of a bean. */
 @FunctionalInterface
 public interface CallModel {
@@ -10,4 +12,7 @@ public interface CallModel {
 
     /** Returns null if the model does not know the call. The arguments begin with the receiver, if there is one. */
     @Nullable Object call(Class<?> owner, String method, List<Object> arguments);
+
+    /** Accounts for skipped code that may call methods with these names, with these string and class literals. */
+    default void skip(Set<String> methods, Set<Object> literals) {}
 }

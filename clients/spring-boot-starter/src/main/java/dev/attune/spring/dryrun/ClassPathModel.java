@@ -1,12 +1,13 @@
 package dev.attune.spring.dryrun;
 
-import java.util.regex.Pattern;
-import org.springframework.util.ClassUtils;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.core.io.ResourceLoader;
 import java.io.FileNotFoundException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ClassUtils;
+
 /** Knows which classes and resources are missing from the class path. It initializes no class and reads no resource. */
 final class ClassPathModel implements CallModel {
     private static final Pattern OPENING = Pattern.compile("get(InputStream|ContentAs\\w+|File|URL|URI)|contentLength");
@@ -27,11 +28,21 @@ final class ClassPathModel implements CallModel {
         }
         ClassLoader loader = caller.getClassLoader();
         if (loader == null || !(arguments.get(arguments.size() - 1) instanceof String name)) return null;
-        if (owner == Class.class && method.equals("forName") && arguments.size() == 1 && !ClassUtils.isPresent(name, loader))
+        if (owner == Class.class
+                && method.equals("forName")
+                && arguments.size() == 1
+                && !ClassUtils.isPresent(name, loader))
             throw new SimulatedException(ClassNotFoundException.class, name);
-        if (owner == ClassPathResource.class && method.equals("<init>") && SimulatedHeap.typeOf(arguments.get(0)) == owner)
-            return new ClassPathResource(name, loader);
-        if (ResourceLoader.class.isAssignableFrom(owner) && method.equals("getResource") && name.startsWith(ResourceLoader.CLASSPATH_URL_PREFIX))
+        if (owner == Class.class
+                && method.startsWith("getResource")
+                && name.startsWith("/")
+                && loader.getResource(name.substring(1)) == null) return SpecialValue.NULL;
+        if (owner == ClassPathResource.class
+                && method.equals("<init>")
+                && SimulatedHeap.typeOf(arguments.get(0)) == owner) return new ClassPathResource(name, loader);
+        if (ResourceLoader.class.isAssignableFrom(owner)
+                && method.equals("getResource")
+                && name.startsWith(ResourceLoader.CLASSPATH_URL_PREFIX))
             return new ClassPathResource(name.substring(ResourceLoader.CLASSPATH_URL_PREFIX.length()), loader);
         return null;
     }

@@ -1,12 +1,13 @@
 package dev.attune.spring.dryrun;
 
+import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
-import org.springframework.asm.Type;
-import org.springframework.asm.Opcodes;
-import java.lang.reflect.Field;
 import java.util.Set;
+import org.springframework.asm.Opcodes;
+import org.springframework.asm.Type;
+
 /** The fields of {@code this} that a method can reach, directly or through other methods of the same object. Not thread-safe. */
 final class FieldUsage {
     final Set<Field> read = new LinkedHashSet<>();
@@ -37,8 +38,10 @@ final class FieldUsage {
         for (MethodCode.Instruction each : code.instructions) {
             int opcode = each.opcode();
             if (opcode == Opcodes.ALOAD && each.operand().equals(0)) unmatched++;
-            if (!(each.operand() instanceof MethodCode.MemberRef member) || !member.owner().equals(owner)
-                    || opcode < Opcodes.GETFIELD || opcode == Opcodes.INVOKESTATIC) continue;
+            if (!(each.operand() instanceof MethodCode.MemberRef member)
+                    || !member.owner().equals(owner)
+                    || opcode < Opcodes.GETFIELD
+                    || opcode == Opcodes.INVOKESTATIC) continue;
             if (--unmatched < 0) throw new UndecidableException();
             if (opcode == Opcodes.GETFIELD) read.add(code.findField(member));
             else if (opcode == Opcodes.PUTFIELD) written.add(code.findField(member));

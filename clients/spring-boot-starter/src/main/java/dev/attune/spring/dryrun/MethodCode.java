@@ -1,15 +1,14 @@
 package dev.attune.spring.dryrun;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.lang.reflect.Field;
-import java.util.Optional;
-import org.springframework.util.ReflectionUtils;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.AnnotationVisitor;
@@ -18,6 +17,7 @@ import org.springframework.asm.Label;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
+import org.springframework.util.ReflectionUtils;
 
 /** The instructions and exception handlers of one method, as a class reader reports them. */
 final class MethodCode extends MethodVisitor {
@@ -26,8 +26,9 @@ final class MethodCode extends MethodVisitor {
     final List<CatchBlock> handlers = new ArrayList<>();
     private final Map<Label, Integer> positions = new HashMap<>();
     private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
-private final Map<MemberRef, Field> fields = new ConcurrentHashMap<>();
-final boolean isPrivate;
+    private final Map<MemberRef, Field> fields = new ConcurrentHashMap<>();
+    private volatile @Nullable SkippedCode summary;
+    final boolean isPrivate;
     boolean isBeanMethod;
     int localCount;
 
@@ -50,13 +51,26 @@ final boolean isPrivate;
         this.isPrivate = Modifier.isPrivate(access);
     }
 
-    Class<?> loadClass(String name) { return classes.computeIfAbsent(name, key -> BytecodeCache.load(owner, name)); }
+    SkippedCode summarize() {
+        SkippedCode known = summary;
+        if (known == null) {
+            known = new SkippedCode(this);
+            summary = known;
+        }
+        return known;
+    }
 
-Field findField(MemberRef reference) {
- return fields.computeIfAbsent(reference, key -> Optional.ofNullable(ReflectionUtils.findField(loadClass(key.owner()), key.name())).orElseThrow(UndecidableException::new));
-}
+    Class<?> loadClass(String name) {
+        return classes.computeIfAbsent(name, key -> BytecodeCache.load(owner, name));
+    }
 
-int positionOf(Label label) {
+    Field findField(MemberRef reference) {
+        return fields.computeIfAbsent(
+                reference, key -> Optional.ofNullable(ReflectionUtils.findField(loadClass(key.owner()), key.name()))
+                        .orElseThrow(UndecidableException::new));
+    }
+
+    int positionOf(Label label) {
         return Objects.requireNonNull(positions.get(label));
     }
 

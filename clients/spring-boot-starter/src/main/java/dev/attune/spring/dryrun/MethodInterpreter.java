@@ -1,17 +1,16 @@
 package dev.attune.spring.dryrun;
 
-import java.util.Arrays;
-import java.util.stream.Stream;
-import java.util.Objects;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.asm.Label;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.Type;
-import org.springframework.util.ReflectionUtils;
 
 /** Interprets one call of a method. Not thread-safe. */
 @SuppressWarnings("ReferenceEquality")
@@ -63,9 +62,11 @@ final class MethodInterpreter {
     }
 
     /** Returns the values that the rest of the method can use. */
-Stream<Object> listLiveValues() { return Stream.concat(Arrays.stream(locals).filter(Objects::nonNull), stack.values().stream()); }
+    Stream<Object> listLiveValues() {
+        return Stream.concat(Arrays.stream(locals).filter(Objects::nonNull), stack.values().stream());
+    }
 
-/** The JVM numbers related instructions consecutively. */
+    /** The JVM numbers related instructions consecutively. */
     private void execute(int opcode, Object operand) {
         if (opcode == Opcodes.LDC) pushConstant(operand);
         else if (opcode <= Opcodes.ALOAD) stack.push(locals[(int) operand], sizeOf(opcode - Opcodes.ILOAD));
@@ -87,20 +88,22 @@ Stream<Object> listLiveValues() { return Stream.concat(Arrays.stream(locals).fil
 
     private void executeOnValue(int opcode, Object operand, Object value) {
         boolean unknown = value == SpecialValue.UNKNOWN || SimulatedObject.isStandIn(value);
-if (unknown && (opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.INSTANCEOF)) { heap.escape(value); stack.push(SpecialValue.UNKNOWN); return; }
+        if (unknown && (opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.INSTANCEOF)) {
+            heap.escape(value);
+            stack.push(SpecialValue.UNKNOWN);
+            return;
+        }
         switch (opcode) {
             case Opcodes.ANEWARRAY -> stack.push(heap.createArray(load((String) operand), value));
-            case Opcodes.ARRAYLENGTH ->
-                stack.push(Array.getLength(SimulatedHeap.dereference(value)));
+            case Opcodes.ARRAYLENGTH -> stack.push(Array.getLength(SimulatedHeap.dereference(value)));
             case Opcodes.ATHROW ->
                 throw value instanceof SimulatedException thrown ? thrown : new UndecidableException();
             case Opcodes.CHECKCAST -> stack.push(value);
             case Opcodes.INSTANCEOF ->
-                stack.push(
-                        ValueTypes.fromReal(
-                                        value != SpecialValue.NULL
-                                                && load((String) operand).isAssignableFrom(SimulatedHeap.typeOf(value)),
-                                        boolean.class));
+                stack.push(ValueTypes.fromReal(
+                        value != SpecialValue.NULL
+                                && load((String) operand).isAssignableFrom(SimulatedHeap.typeOf(value)),
+                        boolean.class));
             case Opcodes.MONITORENTER, Opcodes.MONITOREXIT -> {}
             default -> throw new UndecidableException();
         }
@@ -153,7 +156,7 @@ if (unknown && (opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.INSTANCEOF)) 
         Object left = stack.pop();
         if (left == SpecialValue.UNKNOWN || right == SpecialValue.UNKNOWN) {
             heap.trace.record(heap.destination, List.of(ValueTypes.describe(left), ValueTypes.describe(right)));
-// A loop with an unknown condition has no end.
+            // A loop with an unknown condition has no end.
             if (!guessedBranches.add(next)) throw new UndecidableException();
             return calls.guessBranch(code.owner);
         }
@@ -173,8 +176,9 @@ if (unknown && (opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.INSTANCEOF)) 
     private static boolean isSame(Object left, Object right) {
         // Equal literals are one object in a real run.
         if (left != right && left instanceof String text && text.equals(right)) throw new UndecidableException();
-        if (right != SpecialValue.NULL && (SimulatedObject.isStandIn(left) || SimulatedObject.isStandIn(right))) throw new UndecidableException();
-return left == right;
+        if (right != SpecialValue.NULL && (SimulatedObject.isStandIn(left) || SimulatedObject.isStandIn(right)))
+            throw new UndecidableException();
+        return left == right;
     }
 
     private void accessField(int opcode, MethodCode.MemberRef reference) {
@@ -194,7 +198,9 @@ return left == right;
     private void call(int opcode, MethodCode.MemberRef method) {
         List<Object> arguments = stack.popArguments(method.descriptor(), opcode != Opcodes.INVOKESTATIC);
         Class<?> owner = load(method.owner());
-Object result = Objects.requireNonNullElseGet(new ClassPathModel(code.owner).call(owner, method.name(), arguments), () -> calls.call(opcode, owner, method, arguments));
+        Object result = Objects.requireNonNullElseGet(
+                new ClassPathModel(code.owner).call(owner, method.name(), arguments),
+                () -> calls.call(opcode, owner, method, arguments));
         // The constructor of a value type or an exception replaces the simulated object.
         if (method.name().equals("<init>")) stack.replaceAll(each -> each == arguments.get(0) ? result : each);
         else stack.push(result, Type.getReturnType(method.descriptor()).getSize());

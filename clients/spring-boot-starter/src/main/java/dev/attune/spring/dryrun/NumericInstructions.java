@@ -18,9 +18,10 @@ final class NumericInstructions {
         char result = types.charAt(types.length() - 1);
         Object right = types.length() == 3 ? stack.pop(sizeOf(types.charAt(1))) : Integer.valueOf(0);
         Object left = stack.pop(sizeOf(types.charAt(0)));
-        if (!(left instanceof Number a) || !(right instanceof Number b))
-            { heap.escapeAll(List.of(left, right)); stack.push(SpecialValue.UNKNOWN, sizeOf(result)); }
-        else if (a instanceof Float || a instanceof Double)
+        if (!(left instanceof Number a) || !(right instanceof Number b)) {
+            heap.escapeAll(List.of(left, right));
+            stack.push(SpecialValue.UNKNOWN, sizeOf(result));
+        } else if (a instanceof Float || a instanceof Double)
             stack.push(convert(computeFloating(opcode, a.doubleValue(), b.doubleValue()), result), sizeOf(result));
         else stack.push(convert(computeIntegral(opcode, a.longValue(), b.longValue()), result), sizeOf(result));
     }

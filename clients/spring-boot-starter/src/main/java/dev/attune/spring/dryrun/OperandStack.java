@@ -60,5 +60,7 @@ final class OperandStack {
         slots.clear();
     }
 
-List<Object> values() { return slots; }
+    List<Object> values() {
+        return slots;
+    }
 }

@@ -1,7 +1,5 @@
 package dev.attune.spring.dryrun;
 
-import org.springframework.core.env.PropertyResolver;
-import java.util.stream.Stream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -16,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.PropertyResolver;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * The fields and array elements of one dry run. An object <em>escapes</em> when code that is not interpreted can reach it. From then on its
@@ -32,14 +33,14 @@ final class SimulatedHeap {
     private final IdentityHashMap<Object, List<Object>> links = new IdentityHashMap<>();
     private final Map<Field, Object> constants = new HashMap<>();
     private final Set<Class<?>> initialized = new HashSet<>();
-    private final Set<Class<?>> skippedClasses = new HashSet<>();
-private final Consumer<Class<?>> initializer;
+    private final Set<String> skippedMembers = new HashSet<>();
+    private final Consumer<Class<?>> initializer;
 
-/** The trace of the part that is running. */
-SimulationTrace trace = new SimulationTrace();
+    /** The trace of the part that is running. */
+    SimulationTrace trace = new SimulationTrace();
 
-/** The call that the trace names as the destination of escaping values. */
-String destination = "";
+    /** The call that the trace names as the destination of escaping values. */
+    String destination = "";
 
     /** @param initializer interprets the static initializer of a class */
     SimulatedHeap(Consumer<Class<?>> initializer) {
@@ -56,41 +57,52 @@ String destination = "";
         return value;
     }
 
-    void escape(Object value) { escapeAll(List.of(value)); }
+    void escape(Object value) {
+        escapeAll(List.of(value));
+    }
 
-void escapeAll(List<Object> values) {
- List<String> content = new ArrayList<>();
- Deque<Object> reached = new ArrayDeque<>(values);
- while (!reached.isEmpty()) {
-  Object each = reached.pop();
-  content.add(ValueTypes.describe(each));
-  trace.environmentEscaped |= each instanceof PropertyResolver;
-  if (ValueTypes.isImmutable(each) || !escaped.add(each)) continue;
-  if (each instanceof SimulatedObject object) reached.addAll(object.standIn == null ? object.fields.values() : object.standIn.content().get());
-  if (each.getClass().isArray()) content.add(Integer.toString(Array.getLength(each)));
-  reached.addAll(links.getOrDefault(each, List.of()));
- }
- trace.record(destination, content);
-}
+    void escapeAll(List<Object> values) {
+        List<String> content = new ArrayList<>();
+        Deque<Object> reached = new ArrayDeque<>(values);
+        while (!reached.isEmpty()) {
+            Object each = reached.pop();
+            content.add(ValueTypes.describe(each));
+            trace.environmentEscaped |= each instanceof PropertyResolver;
+            if (ValueTypes.isImmutable(each) || !escaped.add(each)) continue;
+            if (each instanceof SimulatedObject object)
+                reached.addAll(
+                        object.standIn == null
+                                ? object.fields.values()
+                                : object.standIn.content().get());
+            if (each.getClass().isArray()) content.add(Integer.toString(Array.getLength(each)));
+            reached.addAll(links.getOrDefault(each, List.of()));
+        }
+        trace.record(destination, content);
+    }
 
-/** Makes the state unknown that a skipped instance method can reach. */
-void escapeReceiver(Object receiver, MethodCode code) {
- FieldUsage usage = FieldUsage.find(typeOf(receiver), code).orElse(null);
- if (usage == null || !(receiver instanceof SimulatedObject object)) {
-  escape(receiver);
-  return;
- }
- escapeAll(Stream.concat(usage.read.stream(), usage.written.stream()).map(each -> object.fields.getOrDefault(each, SpecialValue.NULL)).toList());
- usage.written.forEach(each -> object.fields.put(each, SpecialValue.UNKNOWN));
-}
+    /** Makes the state unknown that a skipped instance method can reach. */
+    void escapeReceiver(Object receiver, MethodCode code) {
+        FieldUsage usage = FieldUsage.find(typeOf(receiver), code).orElse(null);
+        if (usage == null || !(receiver instanceof SimulatedObject object)) {
+            escape(receiver);
+            return;
+        }
+        escapeAll(Stream.concat(usage.read.stream(), usage.written.stream())
+                .map(each -> object.fields.getOrDefault(each, SpecialValue.NULL))
+                .toList());
+        usage.written.forEach(each -> object.fields.put(each, SpecialValue.UNKNOWN));
+    }
 
-/** Records that code of a class was skipped. That code may call the setters of escaped beans. */
-void markSkipped(Class<?> type) { skippedClasses.add(type); }
+    /** Records the fields and methods that skipped code may use on escaped beans. */
+    void markSkipped(Set<String> members) {
+        skippedMembers.addAll(members);
+    }
 
-/** Records that these values may refer to each other, as a collection, its iterator and its elements do. */
+    /** Records that these values may refer to each other, as a collection, its iterator and its elements do. */
     void link(List<Object> values) {
         for (Object each : values)
-if (!ValueTypes.isImmutable(each)) links.computeIfAbsent(each, key -> new ArrayList<>()).addAll(values);
+            if (!ValueTypes.isImmutable(each))
+                links.computeIfAbsent(each, key -> new ArrayList<>()).addAll(values);
     }
 
     /** Returns whether real code would get a correct result from a value. */
@@ -104,7 +116,7 @@ if (!ValueTypes.isImmutable(each)) links.computeIfAbsent(each, key -> new ArrayL
                     ? readConstant(target, field)
                     : SpecialValue.UNKNOWN;
         if (object.standIn != null) escape(object);
-Object value = object.fields.get(field);
+        Object value = object.fields.get(field);
         if (escaped.contains(object) && (value == null || !isStable(object, field))) return SpecialValue.UNKNOWN;
         if (value != null) return value;
         if (field.getType().isPrimitive()) return ValueTypes.fromReal(0, field.getType());
@@ -112,11 +124,20 @@ Object value = object.fields.get(field);
     }
 
     private boolean isStable(SimulatedObject object, Field field) {
-        return Modifier.isFinal(field.getModifiers())
-                || (object.configured && !BytecodeCache.isReassigned(object.type, field) && skippedClasses.stream().noneMatch(each -> BytecodeCache.isReassigned(each, field)));
+        if (Modifier.isFinal(field.getModifiers())) return true;
+        String setter = "set" + StringUtils.capitalize(field.getName());
+        // Other beans rarely call the setters of a properties bean, but often those of a service.
+        if (object.injected
+                && !trace.equals(object.configuredIn)
+                && ClassUtils.hasAtLeastOneMethodWithName(object.type, setter)) return false;
+        return object.configuredIn != null
+                && !skippedMembers.contains(field.getName())
+                && !skippedMembers.contains(setter)
+                && !BytecodeCache.isReassigned(object.type, field);
     }
 
-    void writeField(Object target, Field field, Object value) { if (SimulatedObject.isStandIn(target)) escape(target);
+    void writeField(Object target, Field field, Object value) {
+        if (SimulatedObject.isStandIn(target)) escape(target);
         if (dereference(target) instanceof SimulatedObject object) object.fields.put(field, value);
         if (!(target instanceof SimulatedObject) || escaped.contains(target)) escape(value);
     }
@@ -135,6 +156,11 @@ Object value = object.fields.get(field);
                 && (ValueTypes.isImmutable(value) || field.getDeclaringClass().isSynthetic()))
             constants.put(field, value);
         else escape(value);
+        if (Modifier.isFinal(field.getModifiers()) && value instanceof SimulatedObject)
+            constants.put(
+                    field,
+                    new SimulatedObject(
+                            Object.class, new SimulatedObject.StandIn(field.getName(), List::of, CallModel.NONE)));
     }
 
     private static Object readConstant(@Nullable Object target, Field field) {
@@ -144,14 +170,18 @@ Object value = object.fields.get(field);
     }
 
     Object createArray(Class<?> component, Object length) {
-if (!(length instanceof Integer size) || size > SIZE_MAX) { escape(length); return SpecialValue.UNKNOWN; }
+        if (!(length instanceof Integer size) || size > SIZE_MAX) {
+            escape(length);
+            return SpecialValue.UNKNOWN;
+        }
         if (size < 0) throw new SimulatedException(NegativeArraySizeException.class, size.toString());
         return Array.newInstance(component, size);
     }
 
     Object readElement(Object array, Object index) {
         if (!isKnown(dereference(array)) || !(index instanceof Integer position)) {
-            escapeAll(List.of(array, index)); return SpecialValue.UNKNOWN;
+            escapeAll(List.of(array, index));
+            return SpecialValue.UNKNOWN;
         }
         return ValueTypes.fromReal(
                 Array.get(array, checkIndex(array, position)), array.getClass().getComponentType());

@@ -1,34 +1,39 @@
 package dev.attune.spring.dryrun;
 
-import java.util.function.Supplier;
-import java.util.List;
 import java.lang.reflect.Field;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An object that exists only in a dry run. A real collection can hold it, but cannot compare or print it. Not thread-safe. */
 final class SimulatedObject {
     final Class<?> type;
     final Map<Field, Object> fields = new HashMap<>();
-    /** Whether Spring sets its properties. Other code is assumed not to call its setters during startup. */
-    boolean configured;
+    /** The part in which Spring sets its properties; null if Spring does not manage the object. */
+    @Nullable SimulationTrace configuredIn;
     /** Whether a framework may have set its remaining reference fields. */
     boolean injected;
 
     /** Set for a stand-in, which is an object whose exact class and fields are unknown. */
-@Nullable StandIn standIn;
+    @Nullable StandIn standIn;
 
-/** @param content supplies the values that escape together with the stand-in */
-record StandIn(String label, Supplier<List<Object>> content, CallModel methods) {}
+    /** @param content supplies the values that escape together with the stand-in */
+    record StandIn(String label, Supplier<List<Object>> content, CallModel methods) {}
 
-SimulatedObject(Class<?> type) {
+    SimulatedObject(Class<?> type) {
         this.type = type;
     }
 
-SimulatedObject(Class<?> type, StandIn standIn) { this.type = type; this.standIn = standIn; }
+    SimulatedObject(Class<?> type, StandIn standIn) {
+        this.type = type;
+        this.standIn = standIn;
+    }
 
-static boolean isStandIn(Object value) { return value instanceof SimulatedObject object && object.standIn != null; }
+    static boolean isStandIn(Object value) {
+        return value instanceof SimulatedObject object && object.standIn != null;
+    }
 
     @Override
     public boolean equals(@Nullable Object other) {

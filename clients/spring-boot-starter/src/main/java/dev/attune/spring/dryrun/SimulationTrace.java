@@ -1,16 +1,19 @@
 package dev.attune.spring.dryrun;
 
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Everything that one part of a simulation passed to code that was not followed. If two runs have equal traces, that code gets the same
  * input in both. Not thread-safe.
  */
 public final class SimulationTrace {
     private final List<Output> outputs = new ArrayList<>();
+
     @Nullable String failure;
+
     int steps;
     boolean unknownBranch;
     boolean environmentEscaped;
@@ -41,6 +44,9 @@ public final class SimulationTrace {
         for (int i = 0; i < outputs.size(); i++)
             if (i == other.outputs.size() || !outputs.get(i).equals(other.outputs.get(i)))
                 return Optional.of(outputs.get(i).destination());
-        return other.outputs.stream().skip(outputs.size()).map(Output::destination).findFirst();
+        return other.outputs.stream()
+                .skip(outputs.size())
+                .map(Output::destination)
+                .findFirst();
     }
 }

@@ -1,6 +1,5 @@
 package dev.attune.spring.dryrun;
 
-import org.springframework.core.io.ClassPathResource;
 import java.lang.reflect.Modifier;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.Type;
 import org.springframework.core.env.PropertyResolver;
+import org.springframework.core.io.ClassPathResource;
 
 /** Decides which classes really run in a dry run, and converts values between the dry run and real code. */
 final class ValueTypes {
@@ -49,8 +49,7 @@ final class ValueTypes {
         if (owner == String.class) return true;
         if (isPlainEnum(owner)
                 && List.of("values", "valueOf", "name", "ordinal", "equals").contains(method)) return true;
-        return RUNNABLE.matches(owner)
-                && !EXCLUDED_METHODS.matcher(method).matches();
+        return RUNNABLE.matches(owner) && !EXCLUDED_METHODS.matcher(method).matches();
     }
 
     /** An enum with other state can be a singleton that opens a resource when it is initialized. */
@@ -60,8 +59,7 @@ final class ValueTypes {
                         .allMatch(field -> field.isEnumConstant()
                                 || field.isSynthetic()
                                 || (Modifier.isFinal(field.getModifiers())
-                                        && (field.getType().isPrimitive()
-                                                || IMMUTABLE.matches(field.getType()))));
+                                        && (field.getType().isPrimitive() || IMMUTABLE.matches(field.getType()))));
     }
 
     static boolean isImmutable(Object value) {
@@ -70,20 +68,24 @@ final class ValueTypes {
                     && elements.stream().allMatch(ValueTypes::isImmutable);
         return value instanceof Enum<?>
                 || value instanceof Class<?>
-                || value instanceof Charset || value.getClass() == ClassPathResource.class
+                || value instanceof Charset
+                || value.getClass() == ClassPathResource.class
                 || value instanceof PropertyResolver
                 || IMMUTABLE.matches(value.getClass());
     }
 
     /** Returns the content of an immutable value, and the type of any other value. Runs no application code. */
-static String describe(Object value) {
- if (value instanceof SimulatedObject object && object.standIn != null) return object.standIn.label();
- if (value instanceof Enum<?> constant) return constant.name();
- if (!isImmutable(value) || value instanceof PropertyResolver) return SimulatedHeap.typeOf(value).getName();
- return value instanceof Collection<?> elements ? elements.stream().map(ValueTypes::describe).toList().toString() : value.toString();
-}
+    static String describe(Object value) {
+        if (value instanceof SimulatedObject object && object.standIn != null) return object.standIn.label();
+        if (value instanceof Enum<?> constant) return constant.name();
+        if (!isImmutable(value) || value instanceof PropertyResolver)
+            return SimulatedHeap.typeOf(value).getName();
+        return value instanceof Collection<?> elements
+                ? elements.stream().map(ValueTypes::describe).toList().toString()
+                : value.toString();
+    }
 
-/** Returns a copy of a value of the application, or the unknown value if it cannot be copied. */
+    /** Returns a copy of a value of the application, or the unknown value if it cannot be copied. */
     static Object copy(@Nullable Object value, Class<?> declared) {
         try {
             return fromReal(value == null ? null : copyKnown(value), declared);

@@ -1,24 +1,25 @@
 package dev.attune.spring.live;
 
-import java.util.HashSet;
-import dev.attune.spring.bind.ReleaseBinder;
 import dev.attune.spring.adapter.AdapterRegistry;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import dev.attune.spring.source.PropertyView;
-import java.util.stream.Collectors;
-import java.util.Collections;
-import java.util.Map;
-import java.util.HashMap;
+import dev.attune.spring.bind.ReleaseBinder;
 import dev.attune.spring.dryrun.CodeSimulation;
+import dev.attune.spring.source.KeyReadLog;
+import dev.attune.spring.source.KeyReadLog.KeyReader;
+import dev.attune.spring.source.PropertyDiff;
+import dev.attune.spring.source.PropertyView;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import org.springframework.context.ConfigurableApplicationContext;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import dev.attune.spring.source.PropertyDiff;
-import java.util.Optional;
-import java.util.Collection;
-import dev.attune.spring.source.KeyReadLog.KeyReader;
-import dev.attune.spring.source.KeyReadLog;
+import java.util.stream.Collectors;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ConfigurableApplicationContext;
+
 /**
  * Simulates the next start with the old values and with the new values. It rejects a release if a bean certainly throws only with the new
  * values. A key is <em>unverified</em> if its change reaches code that the simulation does not follow. Not thread-safe.
@@ -45,7 +46,13 @@ final class BeanCreationStep implements ReleaseStep {
     private Map<String, Optional<String>> checkedValues = Map.of();
     private Map<ConfigurationPropertyName, String> unverified = Map.of();
 
-    BeanCreationStep(ConfigurableApplicationContext context, PropertiesBeanRegistry registry, KeyReadLog reads, ConditionStep conditions, AdapterRegistry adapters, boolean rejectUnverified) {
+    BeanCreationStep(
+            ConfigurableApplicationContext context,
+            PropertiesBeanRegistry registry,
+            KeyReadLog reads,
+            ConditionStep conditions,
+            AdapterRegistry adapters,
+            boolean rejectUnverified) {
         this.context = context;
         this.registry = registry;
         this.reads = reads;
@@ -62,13 +69,16 @@ final class BeanCreationStep implements ReleaseStep {
         checkedValues = listNewValues(diff);
         if (rejectUnverified && !unverified.isEmpty())
             throw new IllegalArgumentException("the next start is not verified, and " + REJECT_UNVERIFIED + " is set: "
-                    + abbreviate(unverified.entrySet().stream().map(each -> each.getKey() + " (" + each.getValue() + ")").toList()));
+                    + abbreviate(unverified.entrySet().stream()
+                            .map(each -> each.getKey() + " (" + each.getValue() + ")")
+                            .toList()));
     }
 
     @Override
     public void apply(ReleaseAttempt attempt) {
         // Another release can be validated between the vote on a release and its commit.
-        attempt.reportUnverified(checkedValues.equals(listNewValues(attempt.diff())) ? unverified : check(attempt.diff()));
+        attempt.reportUnverified(
+                checkedValues.equals(listNewValues(attempt.diff())) ? unverified : check(attempt.diff()));
     }
 
     private static Map<String, Optional<String>> listNewValues(PropertyDiff diff) {
@@ -79,24 +89,40 @@ final class BeanCreationStep implements ReleaseStep {
         SimulationScope scope = new SimulationScope(context, binder, registry.all(), reads, diff);
         UnverifiedKeys keys = new UnverifiedKeys(scope, adapters);
         BeanSetChange change = findChange(scope);
-        if (scope.isAffected() || !change.switched().isEmpty() || !Collections.disjoint(simulatedReads, diff.changedNames())) {
-            BeanSetChange old = conditionValues.isEmpty() && change.switched().isEmpty() ? change : diff.readOldValues(conditions::findChange);
+        if (scope.isAffected()
+                || keys.hasUncheckedProperties()
+                || !change.switched().isEmpty()
+                || !Collections.disjoint(simulatedReads, diff.changedNames())) {
+            BeanSetChange old = conditionValues.isEmpty() && change.switched().isEmpty()
+                    ? change
+                    : diff.readOldValues(conditions::findChange);
             // Both starts must know equally much about other beans, or their traces would always differ.
-            BeanSetChange baseline = new BeanSetChange(old.switched(), old.turnedOn(), old.turnedOff(), change.uncertain(), change.mayAdd());
-            Function<CodeSimulation, BeanSimulator> oldStart = simulation -> diff.readOldValues(() -> start(simulation, scope, baseline, diff.oldValues()));
-            Function<CodeSimulation, BeanSimulator> newStart = simulation -> start(simulation, scope, change, diff.newValues());
+            BeanSetChange baseline = new BeanSetChange(
+                    old.switched(), old.turnedOn(), old.turnedOff(), change.uncertain(), change.mayAdd());
+            Function<CodeSimulation, BeanSimulator> oldStart =
+                    simulation -> diff.readOldValues(() -> start(simulation, scope, baseline, diff.oldValues()));
+            Function<CodeSimulation, BeanSimulator> newStart =
+                    simulation -> start(simulation, scope, change, diff.newValues());
             BeanSimulator before = oldStart.apply(new CodeSimulation());
             BeanSimulator after = newStart.apply(new CodeSimulation());
 
-            List<String> beans = after.listBeans().stream().filter(bean -> !change.uncertain().contains(bean) && before.traceOf(bean).failure().isEmpty()).toList();
+            List<String> beans = after.listBeans().stream()
+                    .filter(bean -> !change.uncertain().contains(bean)
+                            && before.traceOf(bean).failure().isEmpty())
+                    .toList();
             for (String bean : beans) after.traceOf(bean).failure().ifPresent(failure -> reject(bean, failure, diff));
-            beans.stream().filter(bean -> after.traceOf(bean).hasUnknownBranch() && after.traceOf(bean).findDifference(before.traceOf(bean)).isPresent())
+            beans.stream()
+                    .filter(bean -> after.traceOf(bean).hasUnknownBranch()
+                            && after.traceOf(bean)
+                                    .findDifference(before.traceOf(bean))
+                                    .isPresent())
                     .limit(EXPLORED_BEANS_MAX)
-                    .forEach(bean -> CodeSimulation.findCertainFailure(bean, newStart::apply)
-                            .filter(failure -> CodeSimulation.findCertainFailure(bean, oldStart::apply).isEmpty())
+                    .forEach(bean -> explore(bean, newStart)
+                            .filter(failure -> explore(bean, oldStart).isEmpty())
                             .ifPresent(failure -> reject(bean, failure, diff)));
 
-            for (String bean : beans) after.stateOf(bean).keys.forEach(key -> simulatedReads.add(PropertyDiff.nameOf(key)));
+            for (String bean : beans)
+                after.stateOf(bean).keys.forEach(key -> simulatedReads.add(PropertyDiff.nameOf(key)));
             keys.compare(before, after, () -> newStart.apply(new CodeSimulation()));
         }
         return keys.complete(change);
@@ -108,24 +134,37 @@ final class BeanCreationStep implements ReleaseStep {
             if (key.startsWith("spring.profiles.") || scope.isReadBy(KeyReader.STARTUP, PropertyDiff.nameOf(key)))
                 conditionValues.computeIfAbsent(key, scope.diff::oldValue);
         BeanSetChange known = conditions.findChange();
-        long changed = conditionValues.entrySet().stream().filter(each -> !scope.diff.newValue(each.getKey()).equals(each.getValue())).count();
+        long changed = conditionValues.entrySet().stream()
+                .filter(each -> !scope.diff.newValue(each.getKey()).equals(each.getValue()))
+                .count();
         if (changed == 0 || (changed == 1 && !known.switched().isEmpty())) return known;
         Set<String> uncertain = new HashSet<>(known.uncertain());
-        scope.listBeans().stream().filter(scope::isSimulated).filter(scope::hasCustomCondition).forEach(uncertain::add);
+        scope.listBeans().stream()
+                .filter(scope::isSimulated)
+                .filter(scope::hasCustomCondition)
+                .forEach(uncertain::add);
         return new BeanSetChange(known.switched(), known.turnedOn(), known.turnedOff(), uncertain, true);
     }
 
-    private BeanSimulator start(CodeSimulation simulation, SimulationScope scope, BeanSetChange change, PropertyView view) {
+    private BeanSimulator start(
+            CodeSimulation simulation, SimulationScope scope, BeanSetChange change, PropertyView view) {
         BeanSimulator beans = new BeanSimulator(simulation, scope, index, change, view);
         beans.start();
         return beans;
     }
 
+    private static Optional<String> explore(String bean, Function<CodeSimulation, BeanSimulator> start) {
+        return CodeSimulation.findCertainFailure(
+                bean, simulation -> start.apply(simulation).traceOf(bean));
+    }
+
     private static void reject(String bean, String failure, PropertyDiff diff) {
-        throw new IllegalArgumentException("the next start would fail: creating the bean " + bean + " throws " + failure + "; changed keys: " + abbreviate(diff.changedKeys()));
+        throw new IllegalArgumentException("the next start would fail: creating the bean " + bean + " throws " + failure
+                + "; changed keys: " + abbreviate(diff.changedKeys()));
     }
 
     private static String abbreviate(Collection<String> keys) {
-        return keys.stream().limit(NAMED_KEYS_MAX).collect(Collectors.joining(", ")) + (keys.size() > NAMED_KEYS_MAX ? " and more" : "");
+        return keys.stream().limit(NAMED_KEYS_MAX).collect(Collectors.joining(", "))
+                + (keys.size() > NAMED_KEYS_MAX ? " and more" : "");
     }
 }

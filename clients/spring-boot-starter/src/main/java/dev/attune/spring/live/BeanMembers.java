@@ -1,37 +1,38 @@
 package dev.attune.spring.live;
 
-import org.springframework.beans.factory.Aware;
-import java.util.regex.Pattern;
-import org.springframework.util.ClassUtils;
-import java.util.Arrays;
-import org.springframework.context.SmartLifecycle;
-import org.springframework.context.event.EventListener;
 import dev.attune.spring.bind.InitCallbacks;
-import java.lang.reflect.Constructor;
-import org.springframework.core.annotation.MergedAnnotation;
-import org.springframework.boot.context.event.ApplicationStartedEvent;
-import java.util.ArrayList;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.context.ApplicationListener;
-import org.springframework.boot.ApplicationRunner;
-import java.util.Map;
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.CommandLineRunner;
-import java.util.List;
-import java.lang.reflect.Field;
-import java.util.Set;
-import org.springframework.context.event.ContextRefreshedEvent;
-import java.util.stream.Stream;
-import java.util.Optional;
-import org.springframework.util.ReflectionUtils;
-import org.springframework.core.annotation.MergedAnnotations;
-import java.util.LinkedHashMap;
-import java.util.Objects;
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Modifier;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.Aware;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ReflectionUtils;
+
 /**
  * The members of a bean class that Spring uses at startup.
  *
@@ -40,19 +41,39 @@ import org.springframework.util.ConcurrentReferenceHashMap;
  * @param listens whether the class listens for events that the application publishes
  * @param calledBySpring whether Spring may call further methods at startup, as it does with a {@code WebMvcConfigurer}
  */
-record BeanMembers(Optional<Constructor<?>> constructor, List<Field> fields, List<Method> setters, List<Method> initializers,
-        Map<Method, Class<?>> callbacks, boolean listens, boolean calledBySpring) {
+record BeanMembers(
+        Optional<Constructor<?>> constructor,
+        List<Field> fields,
+        List<Method> setters,
+        List<Method> initializers,
+        Map<Method, Class<?>> callbacks,
+        boolean listens,
+        boolean calledBySpring) {
     /** The interfaces and events of the callbacks, in the order of a start. Both kinds of runners share one phase. */
-    static final List<Class<?>> PHASES = List.of(SmartInitializingSingleton.class, SmartLifecycle.class, ContextRefreshedEvent.class,
-            ApplicationStartedEvent.class, ApplicationRunner.class, ApplicationReadyEvent.class);
+    static final List<Class<?>> PHASES = List.of(
+            SmartInitializingSingleton.class,
+            SmartLifecycle.class,
+            ContextRefreshedEvent.class,
+            ApplicationStartedEvent.class,
+            ApplicationRunner.class,
+            ApplicationReadyEvent.class);
 
     private static final Map<Class<?>, BeanMembers> CACHE = new ConcurrentReferenceHashMap<>();
-    private static final Map<Class<?>, String> CALLBACKS = Map.of(SmartInitializingSingleton.class, "afterSingletonsInstantiated",
-            SmartLifecycle.class, "start", ApplicationRunner.class, "run", CommandLineRunner.class, "run");
-    private static final Pattern FRAMEWORK_TYPES = Pattern.compile("(org\\.springframework|jakarta|javax|io\\.micrometer)\\..*");
+    private static final Map<Class<?>, String> CALLBACKS = Map.of(
+            SmartInitializingSingleton.class,
+            "afterSingletonsInstantiated",
+            SmartLifecycle.class,
+            "start",
+            ApplicationRunner.class,
+            "run",
+            CommandLineRunner.class,
+            "run");
+    private static final Pattern FRAMEWORK_TYPES =
+            Pattern.compile("(org\\.springframework|jakarta|javax|io\\.micrometer)\\..*");
     // The methods of these interfaces are simulated, or run only after startup.
-    private static final Pattern COVERED_TYPES = Pattern.compile(".*(Aware|Capable|Ordered|Runner|(Initializing|Disposable)Bean|InitializingSingleton"
-            + "|Lifecycle|\\.ApplicationListener|\\.BeanPostProcessor|Indicator|Contributor|Interceptor|Filter(Bean)?)");
+    private static final Pattern COVERED_TYPES = Pattern.compile(
+            ".*(Aware|Capable|Ordered|Runner|(Initializing|Disposable)Bean|InitializingSingleton"
+                    + "|Lifecycle|\\.ApplicationListener|\\.BeanPostProcessor|Indicator|Contributor|Interceptor|Filter(Bean)?)");
 
     static BeanMembers of(Class<?> type) {
         return CACHE.computeIfAbsent(type, BeanMembers::inspect);
@@ -60,55 +81,86 @@ record BeanMembers(Optional<Constructor<?>> constructor, List<Field> fields, Lis
 
     private static BeanMembers inspect(Class<?> type) {
         List<Field> fields = new ArrayList<>();
-        ReflectionUtils.doWithFields(type, fields::add, field -> !Modifier.isStatic(field.getModifiers()) && isInjected(field));
+        ReflectionUtils.doWithFields(
+                type, fields::add, field -> !Modifier.isStatic(field.getModifiers()) && isInjected(field));
         Set<Class<?>> interfaces = ClassUtils.getAllInterfacesForClassAsSet(type);
-        boolean calledBySpring = Stream.concat(interfaces.stream(), Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)).map(Class::getName)
-                .anyMatch(name -> FRAMEWORK_TYPES.matcher(name).matches() && !COVERED_TYPES.matcher(name).matches());
+        boolean calledBySpring = Stream.concat(
+                        interfaces.stream(), Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass))
+                .map(Class::getName)
+                .anyMatch(name -> FRAMEWORK_TYPES.matcher(name).matches()
+                        && !COVERED_TYPES.matcher(name).matches());
         boolean listens = false;
         List<Method> setters = new ArrayList<>();
         Map<Method, Class<?>> callbacks = new LinkedHashMap<>();
         for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
             if (Modifier.isStatic(method.getModifiers())) continue;
-            if (isInjected(method) || (method.getName().startsWith("set")
-                    && interfaces.stream().anyMatch(each -> Aware.class.isAssignableFrom(each) && ClassUtils.hasMethod(each, method)))) setters.add(method);
+            if (isInjected(method)
+                    || (method.getName().startsWith("set")
+                            && interfaces.stream()
+                                    .anyMatch(each ->
+                                            Aware.class.isAssignableFrom(each) && ClassUtils.hasMethod(each, method))))
+                setters.add(method);
             calledBySpring |= isFilterInitializer(method);
             for (Class<?> trigger : findTriggers(type, method)) {
                 if (PHASES.contains(trigger) && isUnconditional(method)) callbacks.put(method, trigger);
-                else if (trigger == Object.class || trigger.getName().matches("org\\.springframework\\.(boot|context)\\.(?!.*Closed).*")) calledBySpring = true;
+                else if (trigger == Object.class
+                        || trigger.getName().matches("org\\.springframework\\.(boot|context)\\.(?!.*Closed).*"))
+                    calledBySpring = true;
                 else listens |= trigger != AttuneReleaseEvent.class;
             }
         }
-        return new BeanMembers(findConstructor(type), fields, setters, new InitCallbacks(type).initializers(), callbacks, listens, calledBySpring);
+        return new BeanMembers(
+                findConstructor(type),
+                fields,
+                setters,
+                new InitCallbacks(type).initializers(),
+                callbacks,
+                listens,
+                calledBySpring);
     }
 
     private static boolean isFilterInitializer(Method method) {
-        return method.getName().equals("init") && method.getParameterCount() == 1 && method.getParameterTypes()[0].getSimpleName().equals("FilterConfig")
-                && !FRAMEWORK_TYPES.matcher(method.getDeclaringClass().getName()).matches();
+        return method.getName().equals("init")
+                && method.getParameterCount() == 1
+                && method.getParameterTypes()[0].getSimpleName().equals("FilterConfig")
+                && !FRAMEWORK_TYPES
+                        .matcher(method.getDeclaringClass().getName())
+                        .matches();
     }
 
     /** Returns the callback interface or the event types for which Spring calls a method. */
     private static List<Class<?>> findTriggers(Class<?> type, Method method) {
         for (Map.Entry<Class<?>, String> each : CALLBACKS.entrySet())
-            if (each.getKey().isAssignableFrom(type) && each.getValue().equals(method.getName()) && ClassUtils.hasMethod(each.getKey(), method))
+            if (each.getKey().isAssignableFrom(type)
+                    && each.getValue().equals(method.getName())
+                    && ClassUtils.hasMethod(each.getKey(), method))
                 return List.of(each.getKey() == CommandLineRunner.class ? ApplicationRunner.class : each.getKey());
         EventListener listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
         if (listener != null && listener.classes().length > 0) return List.of(listener.classes());
-        boolean implemented = ApplicationListener.class.isAssignableFrom(type) && method.getName().equals("onApplicationEvent");
+        boolean implemented = ApplicationListener.class.isAssignableFrom(type)
+                && method.getName().equals("onApplicationEvent");
         return listener != null || implemented ? List.of(method.getParameterTypes()) : List.of();
     }
 
     private static boolean isUnconditional(Method method) {
-        MergedAnnotation<EventListener> listener = MergedAnnotations.from(method).get(EventListener.class);
+        MergedAnnotation<EventListener> listener =
+                MergedAnnotations.from(method).get(EventListener.class);
         return !listener.isPresent() || (listener.isDirectlyPresent() && listener.hasDefaultValue("condition"));
     }
 
     private static Optional<Constructor<?>> findConstructor(Class<?> type) {
-        List<Constructor<?>> all = Arrays.stream(type.getDeclaredConstructors()).filter(each -> !each.isSynthetic()).toList();
-        return Stream.concat(all.stream().filter(BeanMembers::isInjected), all.stream().filter(each -> all.size() == 1 || each.getParameterCount() == 0)).findFirst();
+        List<Constructor<?>> all = Arrays.stream(type.getDeclaredConstructors())
+                .filter(each -> !each.isSynthetic())
+                .toList();
+        return Stream.concat(
+                        all.stream().filter(BeanMembers::isInjected),
+                        all.stream().filter(each -> all.size() == 1 || each.getParameterCount() == 0))
+                .findFirst();
     }
 
     private static boolean isInjected(AnnotatedElement member) {
-        return member.getAnnotations().length > 0 && MergedAnnotations.from(member).stream()
-                .anyMatch(each -> each.getType().getSimpleName().matches("Autowired|Inject|Resource|Value"));
+        return member.getAnnotations().length > 0
+                && MergedAnnotations.from(member).stream()
+                        .anyMatch(each -> each.getType().getSimpleName().matches("Autowired|Inject|Resource|Value"));
     }
 }

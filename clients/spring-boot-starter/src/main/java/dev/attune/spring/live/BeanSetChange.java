@@ -3,6 +3,7 @@ package dev.attune.spring.live;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.Set;
+
 /**
  * How conditions make the beans of the next start differ from the running beans.
  *
@@ -12,6 +13,11 @@ import java.util.Set;
  * @param uncertain the beans that may be missing
  * @param mayAdd whether the next start may have beans that are not running
  */
-record BeanSetChange(List<String> switched, List<AnnotatedElement> turnedOn, Set<String> turnedOff, Set<String> uncertain, boolean mayAdd) {
+record BeanSetChange(
+        List<String> switched,
+        List<AnnotatedElement> turnedOn,
+        Set<String> turnedOff,
+        Set<String> uncertain,
+        boolean mayAdd) {
     static final BeanSetChange NONE = new BeanSetChange(List.of(), List.of(), Set.of(), Set.of(), false);
 }

@@ -1,47 +1,48 @@
 package dev.attune.spring.live;
 
-import org.springframework.beans.factory.support.AbstractBeanDefinition;
-import java.util.HashSet;
-import org.springframework.util.ClassUtils;
+import dev.attune.spring.bind.PropertiesBean;
+import dev.attune.spring.bind.SimulatedBinder;
+import dev.attune.spring.dryrun.CodeSimulation;
 import dev.attune.spring.dryrun.SimulationTrace;
+import dev.attune.spring.dryrun.SpecialValue;
+import dev.attune.spring.source.PropertyView;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.core.Ordered;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.Phased;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.EventListener;
-import java.lang.reflect.Constructor;
-import dev.attune.spring.source.PropertyView;
-import org.apache.commons.logging.LogFactory;
-import org.springframework.context.Phased;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.apache.commons.logging.Log;
-import java.util.ArrayList;
-import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
-import java.util.Collections;
-import org.springframework.beans.factory.config.BeanDefinition;
-import java.util.Map;
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import dev.attune.spring.dryrun.CodeSimulation;
-import java.util.List;
-import java.lang.reflect.Field;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import dev.attune.spring.dryrun.SpecialValue;
-import java.util.Comparator;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import java.util.stream.Stream;
-import java.util.Optional;
-import org.springframework.aop.support.AopUtils;
-import dev.attune.spring.bind.PropertiesBean;
-import org.springframework.util.ReflectionUtils;
-import java.util.LinkedHashSet;
-import dev.attune.spring.bind.SimulatedBinder;
-import java.util.LinkedHashMap;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.OrderUtils;
-import java.util.Objects;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Method;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
 /**
  * Simulates one start of the application in a {@link CodeSimulation}, with one part for each bean. It follows Spring's order: constructor or
  * factory method, injection, binding, init methods, and finally runners and listeners. It never calls a running bean. Not thread-safe.
@@ -80,7 +81,12 @@ final class BeanSimulator {
     private record Callback(String bean, Object target, Method method, int phase, long order) {}
 
     /** The calling thread must see the snapshot of {@code view}. */
-    BeanSimulator(CodeSimulation simulation, SimulationScope scope, InjectionIndex index, BeanSetChange change, PropertyView view) {
+    BeanSimulator(
+            CodeSimulation simulation,
+            SimulationScope scope,
+            InjectionIndex index,
+            BeanSetChange change,
+            PropertyView view) {
         this.simulation = simulation;
         this.scope = scope;
         this.change = change;
@@ -91,17 +97,28 @@ final class BeanSimulator {
     void start() {
         simulation.setModel(injector);
         for (String name : scope.listBeans()) {
-            if (scope.isSimulated(name)) get(name);
+            if (scope.isSimulated(name) || scope.isChangedPropertiesClass(name)) get(name);
             else runAs(name, () -> forgetOtherDependencies(name));
         }
-        change.turnedOn().stream().filter(source -> !SimulationScope.isFramework(source)).forEach(this::createTurnedOn);
+        change.turnedOn().stream()
+                .filter(source -> !SimulationScope.isFramework(source))
+                .forEach(this::createTurnedOn);
 
         List<Callback> callbacks = new ArrayList<>();
         for (String name : List.copyOf(states.keySet()))
-            stateOf(name).members().callbacks().forEach((method, phase) -> runAs(name, () -> findCallback(name, method, phase).ifPresent(callbacks::add)));
+            stateOf(name)
+                    .members()
+                    .callbacks()
+                    .forEach((method, phase) ->
+                            runAs(name, () -> findCallback(name, method, phase).ifPresent(callbacks::add)));
         callbacks.sort(Comparator.comparingInt(Callback::phase).thenComparingLong(Callback::order));
         for (Callback each : callbacks)
-            runAs(each.bean(), () -> simulation.invoke(each.target(), each.method(), Collections.nCopies(each.method().getParameterCount(), SpecialValue.UNKNOWN)));
+            runAs(
+                    each.bean(),
+                    () -> simulation.invoke(
+                            each.target(),
+                            each.method(),
+                            Collections.nCopies(each.method().getParameterCount(), SpecialValue.UNKNOWN)));
     }
 
     List<String> listBeans() {
@@ -117,7 +134,9 @@ final class BeanSimulator {
     }
 
     List<String> listListeners() {
-        return listBeans().stream().filter(name -> stateOf(name).members().listens()).toList();
+        return listBeans().stream()
+                .filter(name -> stateOf(name).members().listens())
+                .toList();
     }
 
     /** Resolves placeholders for the bean in creation. */
@@ -135,7 +154,8 @@ final class BeanSimulator {
         if (change.turnedOff().contains(name)) return SpecialValue.UNKNOWN;
         BeanState state = stateOf(name);
         BeanDefinition definition = scope.factory.getMergedBeanDefinition(name);
-        if (!state.running && (state.instance == null || definition.isPrototype())) runAs(name, () -> create(name, definition));
+        if (!state.running && (state.instance == null || definition.isPrototype()))
+            runAs(name, () -> create(name, definition));
         return Objects.requireNonNullElse(state.instance, SpecialValue.UNKNOWN);
     }
 
@@ -162,18 +182,24 @@ final class BeanSimulator {
     }
 
     private void create(String name, BeanDefinition definition) {
-        if (definition.getDependsOn() != null) Arrays.stream(definition.getDependsOn()).filter(scope::isSimulated).forEach(this::get);
+        if (definition.getDependsOn() != null)
+            Arrays.stream(definition.getDependsOn()).filter(scope::isSimulated).forEach(this::get);
         PropertiesBean bound = scope.properties.get(name);
         boolean valueObject = bound != null && bound.isValueObject();
         AnnotatedElement source = scope.findSource(name);
-        if (source == null || (!valueObject && hasCustomCreation(definition)) || (bound != null && bound.annotation().ignoreInvalidFields())) {
+        if (source == null
+                || (!valueObject && hasCustomCreation(definition))
+                || (bound != null && bound.annotation().ignoreInvalidFields())) {
             current.incomplete = true;
             return;
         }
 
-        SimulatedBinder binding = bound == null ? null : new SimulatedBinder(simulation, scope.binder, bound, view, this::describeVersion);
+        SimulatedBinder binding = bound == null
+                ? null
+                : new SimulatedBinder(simulation, scope.binder, bound, view, this::describeVersion);
         String configuration = definition.getFactoryBeanName();
-        Object bean = binding != null && valueObject ? binding.createValueObject()
+        Object bean = binding != null && valueObject
+                ? binding.createValueObject()
                 : instantiate(name, source, configuration == null ? SpecialValue.UNKNOWN : get(configuration));
         inject(name, bean, bound == null);
         if (binding != null && !valueObject) binding.bind(bean);
@@ -183,8 +209,10 @@ final class BeanSimulator {
     }
 
     private static boolean hasCustomCreation(BeanDefinition definition) {
-        return definition.hasPropertyValues() || definition.hasConstructorArgumentValues()
-                || (definition instanceof AbstractBeanDefinition own && (own.getInstanceSupplier() != null || own.hasMethodOverrides()));
+        return definition.hasPropertyValues()
+                || definition.hasConstructorArgumentValues()
+                || (definition instanceof AbstractBeanDefinition own
+                        && (own.getInstanceSupplier() != null || own.hasMethodOverrides()));
     }
 
     private String describeVersion(ConfigurationPropertyName key) {
@@ -193,18 +221,30 @@ final class BeanSimulator {
 
     /** Forgets the beans that a real bean received in a way that is not simulated, such as a call to a {@code @Bean} method. */
     private void forgetOtherDependencies(String name) {
-        injector.forget(Arrays.stream(scope.factory.getDependenciesForBean(name)).filter(scope.factory::containsBeanDefinition)
-                .map(scope::findTarget).filter(each -> scope.isSimulated(each) && !current.dependencies.contains(each)).toList());
+        injector.forget(Arrays.stream(scope.factory.getDependenciesForBean(name))
+                .filter(scope.factory::containsBeanDefinition)
+                .map(scope::findTarget)
+                .filter(each -> scope.isSimulated(each) && !current.dependencies.contains(each))
+                .toList());
     }
 
     /** Creates the bean of a class or {@code @Bean} method that has no definition yet. */
     private Object createTurnedOn(AnnotatedElement source) {
         Class<?> type = source instanceof Method method ? method.getReturnType() : (Class<?>) source;
-        if (Stream.of(source, type).anyMatch(each -> AnnotatedElementUtils.hasAnnotation(each, ConfigurationProperties.class))) return SpecialValue.UNKNOWN;
-        String name = source instanceof Method method ? method.getDeclaringClass().getSimpleName() + "#" + method.getName() : type.getSimpleName();
+        if (Stream.of(source, type)
+                .anyMatch(each -> AnnotatedElementUtils.hasAnnotation(each, ConfigurationProperties.class)))
+            return SpecialValue.UNKNOWN;
+        String name = source instanceof Method method
+                ? method.getDeclaringClass().getSimpleName() + "#" + method.getName()
+                : type.getSimpleName();
         if (stateOf(name).instance == null)
             runAs(name, () -> {
-                Object bean = instantiate(name, source, source instanceof Method method ? createTurnedOn(method.getDeclaringClass()) : SpecialValue.UNKNOWN);
+                Object bean = instantiate(
+                        name,
+                        source,
+                        source instanceof Method method
+                                ? createTurnedOn(method.getDeclaringClass())
+                                : SpecialValue.UNKNOWN);
                 inject(name, bean, true);
                 initialize(name, bean, null);
             });
@@ -213,8 +253,10 @@ final class BeanSimulator {
     }
 
     private Object instantiate(String name, AnnotatedElement source, Object configuration) {
-        if (source instanceof Method method) return simulation.invoke(configuration, method, injector.resolveArguments(name, method));
-        Constructor<?> constructor = BeanMembers.of((Class<?>) source).constructor().orElseThrow();
+        if (source instanceof Method method)
+            return simulation.invoke(configuration, method, injector.resolveArguments(name, method));
+        Constructor<?> constructor =
+                BeanMembers.of((Class<?>) source).constructor().orElseThrow();
         return simulation.construct(constructor, injector.resolveArguments(name, constructor));
     }
 
@@ -223,13 +265,16 @@ final class BeanSimulator {
         simulation.manage(bean, byOtherFrameworks);
         BeanMembers members = current.members();
         for (Field field : members.fields()) simulation.setField(bean, field, injector.resolve(name, field));
-        for (Method method : members.setters()) simulation.invoke(bean, method, injector.resolveArguments(name, method));
+        for (Method method : members.setters())
+            simulation.invoke(bean, method, injector.resolveArguments(name, method));
     }
 
     private void initialize(String name, Object bean, @Nullable String initMethod) {
         Class<?> type = CodeSimulation.typeOf(bean);
         Set<Method> methods = new LinkedHashSet<>(current.members().initializers());
-        Optional.ofNullable(initMethod).map(each -> ReflectionUtils.findMethod(type, each)).ifPresent(methods::add);
+        Optional.ofNullable(initMethod)
+                .map(each -> ReflectionUtils.findMethod(type, each))
+                .ifPresent(methods::add);
         postProcess("postProcessBeforeInitialization", name, bean);
         methods.forEach(each -> simulation.invoke(bean, each, List.of()));
         postProcess("postProcessAfterInitialization", name, bean);
@@ -243,7 +288,8 @@ final class BeanSimulator {
             Method method = ClassUtils.getMethod(CodeSimulation.typeOf(processor), step, Object.class, String.class);
             if (method.isDefault()) continue;
             Object result = simulation.invoke(processor, method, List.of(bean, name));
-            if (result != bean && result != SpecialValue.UNKNOWN && result != SpecialValue.NULL) current.instance = result;
+            if (result != bean && result != SpecialValue.UNKNOWN && result != SpecialValue.NULL)
+                current.instance = result;
         }
     }
 
@@ -254,8 +300,11 @@ final class BeanSimulator {
         if (method.isAnnotationPresent(EventListener.class))
             order = (long) Objects.requireNonNullElse(OrderUtils.getOrder(method), Ordered.LOWEST_PRECEDENCE);
         if (phase == SmartLifecycle.class)
-            order = simulation.invoke(bean, IS_AUTO_STARTUP, List.of()).equals(1) ? invokeForOrder(bean, GET_PHASE) : null;
-        if (order != null && !scope.isWrapped(name)) return Optional.of(new Callback(name, bean, method, BeanMembers.PHASES.indexOf(phase), order));
+            order = simulation.invoke(bean, IS_AUTO_STARTUP, List.of()).equals(1)
+                    ? invokeForOrder(bean, GET_PHASE)
+                    : null;
+        if (order != null && !scope.isWrapped(name))
+            return Optional.of(new Callback(name, bean, method, BeanMembers.PHASES.indexOf(phase), order));
         simulation.forget(bean);
         return Optional.empty();
     }

@@ -1,12 +1,8 @@
 package dev.attune.spring.live;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.attune.spring.bind.BindFailureFormatter;
 import dev.attune.spring.bind.PropertiesBean;
 import dev.attune.spring.source.PropertyDiff;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.beans.factory.BeanExpressionException;
@@ -111,20 +110,27 @@ final class ConditionStep implements ReleaseStep {
     }
 
     /** Returns the effect of the values that the calling thread sees. */
-BeanSetChange findChange() {
- List<ConditionalSource> added = findSwitched(false);
- List<ConditionalSource> removed = findSwitched(true);
- if (added.isEmpty() && removed.isEmpty()) return BeanSetChange.NONE;
- List<String> gone = findBeansOf(removed);
- return new BeanSetChange(
-  Stream.concat(added.stream(), removed.stream()).map(ConditionalSource::name).toList(),
-  added.stream().filter(each -> isCertainlyAdded(each, removed)).flatMap(ConditionalSource::findCertainBeans).toList(),
-  Set.copyOf(gone),
-  Arrays.stream(factory.getBeanDefinitionNames()).filter(bean -> !certainlyStays(bean, removed)).collect(Collectors.toSet()),
-  !added.isEmpty() || gone.stream().anyMatch(this::isNamedByCondition));
-}
+    BeanSetChange findChange() {
+        List<ConditionalSource> added = findSwitched(false);
+        List<ConditionalSource> removed = findSwitched(true);
+        if (added.isEmpty() && removed.isEmpty()) return BeanSetChange.NONE;
+        List<String> gone = findBeansOf(removed);
+        return new BeanSetChange(
+                Stream.concat(added.stream(), removed.stream())
+                        .map(ConditionalSource::name)
+                        .toList(),
+                added.stream()
+                        .filter(each -> isCertainlyAdded(each, removed))
+                        .flatMap(ConditionalSource::findCertainBeans)
+                        .toList(),
+                Set.copyOf(gone),
+                Arrays.stream(factory.getBeanDefinitionNames())
+                        .filter(bean -> !certainlyStays(bean, removed))
+                        .collect(Collectors.toSet()),
+                !added.isEmpty() || gone.stream().anyMatch(this::isNamedByCondition));
+    }
 
-private Optional<String> findInvalidValue(ConditionalSource source) {
+    private Optional<String> findInvalidValue(ConditionalSource source) {
         for (ValueInjectionPoint point : source.findCertainValues().toList()) {
             try {
                 // An expression may name a bean that does not exist yet.
@@ -200,10 +206,12 @@ private Optional<String> findInvalidValue(ConditionalSource source) {
     }
 
     private List<String> findBeansOf(List<ConditionalSource> declaring) {
-return Arrays.stream(factory.getBeanDefinitionNames()).filter(bean -> declaring.stream().map(ConditionalSource::name).anyMatch(sourcesOf(bean)::contains)).toList();
-}
+        return Arrays.stream(factory.getBeanDefinitionNames())
+                .filter(bean -> declaring.stream().map(ConditionalSource::name).anyMatch(sourcesOf(bean)::contains))
+                .toList();
+    }
 
-/** A failed condition that names a bean, such as {@code @ConditionalOnMissingBean}, can supply its replacement. */
+    /** A failed condition that names a bean, such as {@code @ConditionalOnMissingBean}, can supply its replacement. */
     private boolean isNamedByCondition(String bean) {
         Pattern name = Pattern.compile("found (different )?beans .*[ (]" + Pattern.quote(bean) + "\\b");
         return report.values().stream()
@@ -216,7 +224,10 @@ return Arrays.stream(factory.getBeanDefinitionNames()).filter(bean -> declaring.
     private boolean certainlyStays(String bean, List<ConditionalSource> removed) {
         if (!factory.containsBeanDefinition(bean)) return false;
         Class<?> type = typeOf(bean);
-        return removed.stream().noneMatch(each -> each.element() instanceof Method ? sourcesOf(bean).contains(each.name()) : each.mayProvide(type))
+        return removed.stream()
+                        .noneMatch(each -> each.element() instanceof Method
+                                ? sourcesOf(bean).contains(each.name())
+                                : each.mayProvide(type))
                 && sourcesOf(bean).stream()
                         .map(report::get)
                         .filter(Objects::nonNull)

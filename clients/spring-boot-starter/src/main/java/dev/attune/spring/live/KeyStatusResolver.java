@@ -22,9 +22,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 
 /** Derives the status of each released key from an attempt. The worst finding counts. Not thread-safe. */
 final class KeyStatusResolver {
-    
 
-/** Keys that are read before lookups are recorded. */
+    /** Keys that are read before lookups are recorded. */
     private static final Pattern EARLY_KEYS = Pattern.compile("(attune|debug|trace"
             + "|logging\\.(level|group|config|file|pattern|charset|logback|log4j2|structured|threshold)"
             + "|spring\\.(main|profiles|config|application|output|banner))([.\\[].*)?");
@@ -39,9 +38,11 @@ final class KeyStatusResolver {
         this.reads = reads;
     }
 
-    static boolean isReadEarly(ConfigurationPropertyName key) { return EARLY_KEYS.matcher(key.toString()).matches(); }
+    static boolean isReadEarly(ConfigurationPropertyName key) {
+        return EARLY_KEYS.matcher(key.toString()).matches();
+    }
 
-/** @param queried tests whether a listener asked the event about a key */
+    /** @param queried tests whether a listener asked the event about a key */
     List<KeyStatus> resolve(ReleaseAttempt attempt, Predicate<String> queried) {
         PropertyDiff diff = attempt.diff();
         Map<ConfigurationPropertyName, Set<KeyReader>> readers = reads.findReaders(diff.changedNames());
@@ -53,7 +54,9 @@ final class KeyStatusResolver {
                 continue;
             }
             if (!diff.changedKeys().contains(key)) {
-                statuses.add(diff.explainUnchanged(key));
+                statuses.add(attempt.findUnverifiedReason(Set.of(PropertyDiff.nameOf(key)))
+                        .map(reason -> new KeyStatus(key, Effect.RESTART_REQUIRED, KeyStatus.UNVERIFIED + reason))
+                        .orElseGet(() -> diff.explainUnchanged(key)));
                 continue;
             }
             ConfigurationPropertyName name = PropertyDiff.nameOf(key);
@@ -99,7 +102,8 @@ final class KeyStatusResolver {
         return causes;
     }
 
-    private KeyStatus trackRestart(ReleaseAttempt attempt, String key, Finding finding) { PropertyDiff diff = attempt.diff();
+    private KeyStatus trackRestart(ReleaseAttempt attempt, String key, Finding finding) {
+        PropertyDiff diff = attempt.diff();
         ConfigurationPropertyName name = PropertyDiff.nameOf(key);
         if (finding.effect() != Effect.RESTART_REQUIRED) {
             valuesInUse.remove(name);
@@ -108,8 +112,15 @@ final class KeyStatusResolver {
             return new KeyStatus(key, Effect.LIVE, "back at the value in use");
         }
         // The warning comes first, because a long detail is truncated.
-return new KeyStatus(key, finding.effect(), attempt.findUnverifiedReason(affectedNames(diff, name))
- .map(reason -> KeyStatus.UNVERIFIED + reason + (finding.detail().isEmpty() ? "" : "; ")).orElse("") + finding.detail());
+        return new KeyStatus(
+                key,
+                finding.effect(),
+                attempt.findUnverifiedReason(affectedNames(diff, name))
+                                .map(reason -> KeyStatus.UNVERIFIED
+                                        + reason
+                                        + (finding.detail().isEmpty() ? "" : "; "))
+                                .orElse("")
+                        + finding.detail());
     }
 
     private static Set<ConfigurationPropertyName> affectedNames(PropertyDiff diff, ConfigurationPropertyName name) {
@@ -135,8 +146,7 @@ return new KeyStatus(key, finding.effect(), attempt.findUnverifiedReason(affecte
             for (KeyReader reader : attempt.readers(name))
                 if (!explainedReaders.contains(reader) && !explainedBeans.contains(reader.bean()))
                     addForReader(all, reader);
-            if (isReadEarly(name))
-                all.add(new Finding("", Effect.RESTART_REQUIRED, "read at startup"));
+            if (isReadEarly(name)) all.add(new Finding("", Effect.RESTART_REQUIRED, "read at startup"));
         }
         return all.stream()
                 .map(each -> listened && each.effect() == Effect.RESTART_REQUIRED && isSoft(each) ? listener() : each)

@@ -1,7 +1,5 @@
 package dev.attune.spring.live;
 
-import java.util.Optional;
-import java.util.Objects;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.adapter.UndoLog;
 import dev.attune.spring.bind.BindFailureFormatter;
@@ -15,6 +13,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
@@ -38,7 +38,8 @@ public final class ReleaseAttempt implements UndoLog {
     private final Map<ConfigurationPropertyName, Finding> adapterFindings = new HashMap<>();
     private final Set<String> modifiedBeans = new HashSet<>();
     private Set<ConfigurationPropertyName> failedKeys = Set.of();
-    private String failedComponent = ""; private Map<ConfigurationPropertyName, String> unverified = Map.of();
+    private String failedComponent = "";
+    private Map<ConfigurationPropertyName, String> unverified = Map.of();
 
     /** The effect of a key on one bean. */
     record Finding(String bean, Effect effect, String detail) {}
@@ -146,11 +147,15 @@ public final class ReleaseAttempt implements UndoLog {
     }
 
     /** Records why the next start was not verified, by key. */
-void reportUnverified(Map<ConfigurationPropertyName, String> reasons) { unverified = reasons; }
+    void reportUnverified(Map<ConfigurationPropertyName, String> reasons) {
+        unverified = reasons;
+    }
 
-Optional<String> findUnverifiedReason(Set<ConfigurationPropertyName> keys) { return keys.stream().map(unverified::get).filter(Objects::nonNull).findFirst(); }
+    Optional<String> findUnverifiedReason(Set<ConfigurationPropertyName> keys) {
+        return keys.stream().map(unverified::get).filter(Objects::nonNull).findFirst();
+    }
 
-List<Finding> findings(ConfigurationPropertyName key) {
+    List<Finding> findings(ConfigurationPropertyName key) {
         return findings.getOrDefault(key, List.of());
     }
 

@@ -83,8 +83,9 @@ public final class ReleaseSwitch
         context.getBeanProvider(ReleaseStep.class).orderedStream().forEach(steps::add);
         steps.add(new AdapterStep(enabled, environment));
         boolean rejectUnverified = environment.getProperty(BeanCreationStep.REJECT_UNVERIFIED, Boolean.class, false);
-if (rejectUnverified || environment.getProperty("attune.validation.simulate-startup", Boolean.class, true))
-steps.add(new BeanCreationStep(context, beans.registry(), connection.reads(), conditions, enabled, rejectUnverified));
+        if (rejectUnverified || environment.getProperty("attune.validation.simulate-startup", Boolean.class, true))
+            steps.add(new BeanCreationStep(
+                    context, beans.registry(), connection.reads(), conditions, enabled, rejectUnverified));
         if (environment.getProperty("attune.signals.enabled", Boolean.class, true))
             connection.signals().ifPresent(signals -> enabled.all()
                     .forEach(adapter -> signals.source(adapter::collectMetrics)));
@@ -255,7 +256,9 @@ steps.add(new BeanCreationStep(context, beans.registry(), connection.reads(), co
                     + (statuses.size() > LOGGED_KEYS_MAX
                             ? " and " + (statuses.size() - LOGGED_KEYS_MAX) + " more"
                             : "");
-            if (statuses.stream().anyMatch(each -> each.effect().severity() > Effect.LIVE.severity() || each.detail().startsWith(KeyStatus.UNVERIFIED))) LOG.warn(line);
+            if (statuses.stream()
+                    .anyMatch(each -> each.effect().severity() > Effect.LIVE.severity()
+                            || each.detail().startsWith(KeyStatus.UNVERIFIED))) LOG.warn(line);
             else LOG.info(line);
         }
 

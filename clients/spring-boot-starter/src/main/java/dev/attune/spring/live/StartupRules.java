@@ -4,12 +4,14 @@ import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.pattern.parser.Parser;
 import ch.qos.logback.core.spi.ScanException;
 import dev.attune.spring.source.PropertyDiff;
+import dev.attune.spring.source.PropertyView;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.Charset;
 import java.text.SimpleDateFormat;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
@@ -26,6 +29,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.FileSystemResource;
 import org.springframework.util.ClassUtils;
@@ -39,17 +43,28 @@ final class StartupRules {
     private static final String SERVER = "(management\\.)?server\\.";
     private static final String HEALTH_REGISTRY = "healthContributorRegistry";
     // Every value of these keys that passes its type and its rule lets Spring Boot start.
-private static final Pattern FULLY_CHECKED = Pattern.compile("debug|trace|info\\..*|logging\\.(group|charset)\\..*|spring\\.output\\.ansi\\.enabled"
- + "|spring\\.main\\.(bannermode|logstartupinfo)|spring\\.jackson\\.(dateformat|timezone|locale|defaultpropertyinclusion)"
- + "|server\\.(port|address|shutdown|compression\\..*|error\\.include\\w+|servlet\\.session\\.timeout|tomcat\\.acceptcount)"
- + "|spring\\.lifecycle\\..*|spring\\.servlet\\.multipart\\.max\\w+|management\\.endpoint\\.\\w+\\.show\\w+");
-private static final int PORT_MAX = 65_535;
+    private static final Pattern FULLY_CHECKED = Pattern.compile(
+            "info\\..*|logging\\.(group|charset)\\..*|spring\\.output\\.ansi\\.enabled"
+                    + "|spring\\.main\\.(bannermode|logstartupinfo)|spring\\.jackson\\.(dateformat|timezone|locale|defaultpropertyinclusion)"
+                    + "|server\\.(port|address|shutdown|compression\\..*|error\\.include\\w+|servlet\\.session\\.timeout|tomcat\\.acceptcount)"
+                    + "|spring\\.lifecycle\\..*|spring\\.servlet\\.multipart\\.max\\w+|management\\.endpoint\\.\\w+\\.show\\w+");
+    private static final int PORT_MAX = 65_535;
 
     private static final Map<String, String> CACHE_LIBRARIES = Map.of(
-            "redis", "org.springframework.data.redis.cache.RedisCacheManager",
-            "caffeine", "com.github.benmanes.caffeine.cache.Caffeine",
-            "hazelcast", "com.hazelcast.core.HazelcastInstance",
-            "jcache", "javax.cache.Caching");
+            "redis",
+            "org.springframework.data.redis.cache.RedisCacheManager",
+            "caffeine",
+            "com.github.benmanes.caffeine.cache.Caffeine",
+            "hazelcast",
+            "com.hazelcast.core.HazelcastInstance",
+            "couchbase",
+            "com.couchbase.client.java.Cluster",
+            "infinispan",
+            "org.infinispan.Cache",
+            "cache2k",
+            "org.cache2k.Cache",
+            "jcache",
+            "javax.cache.Caching");
 
     private final ApplicationContext context;
 
@@ -81,6 +96,16 @@ private static final int PORT_MAX = 65_535;
                     "spring\\.profiles\\.(active|default|include)(\\[\\d+])?",
                     "profile names",
                     names -> names.matches("[\\p{L}\\d_.+@, -]+")),
+            requires("spring\\.profiles", "spring.config.activate.on-profile instead of this key", value -> false),
+            requiresEach(
+                    "spring\\.main\\.sources",
+                    "classes on the class path",
+                    name -> !name.matches(".*\\.[A-Z]\\w*") || isClass(name)),
+            requires(
+                    "logging\\.logback\\.rollingpolicy\\.(maxfilesize|totalsizecap)",
+                    "a size such as 10MB",
+                    size -> !(hasProperty("logging.file.name") || hasProperty("logging.file.path"))
+                            || size.matches("(?i)[+-]?\\d+\\s*([kmgt]?b)?s?")),
             requires("logging\\.config", "a file that exists", this::mayExist));
 
     /** Rules that apply only if a properties bean binds the key, which shows that the application has the component. */
@@ -112,7 +137,11 @@ private static final int PORT_MAX = 65_535;
                     "a URL that starts with jdbc:",
                     url -> url.startsWith("jdbc:")),
             requires(
-                    "spring\\.(datasource(\\.hikari)?|flyway|liquibase)\\.driverclassname|spring\\.jpa\\.databaseplatform",
+                    "spring\\.(datasource(\\.hikari)?|flyway|liquibase)\\.driverclassname",
+                    "a class on the class path",
+                    this::isClass),
+            requires(
+                    "spring\\.jpa\\.databaseplatform",
                     "a class on the class path",
                     name -> !name.contains(".") || isClass(name)),
             requires(
@@ -128,15 +157,53 @@ private static final int PORT_MAX = 65_535;
                     "a constant such as TRANSACTION_READ_COMMITTED",
                     level -> level.matches(
                             "(?i)\\d+|TRANSACTION_(NONE|READ_(UN)?COMMITTED|REPEATABLE_READ|SERIALIZABLE|SQL_SERVER_\\w+)")),
+            requires("spring\\.mvc\\.servlet\\.path", "a path that starts with /", path -> path.startsWith("/")),
+            requires(
+                    "spring\\.(mvc|webflux)\\.format\\.(date|time|datetime)",
+                    "iso, iso-offset or a date pattern",
+                    format -> format.matches("(?i)iso(-?offset)?")
+                            || DateTimeFormatter.ofPattern(format, Locale.ROOT) != null),
+            requires(
+                    "spring\\.jackson\\.propertynamingstrategy",
+                    "a constant such as SNAKE_CASE, or a class",
+                    name -> name.matches("[A-Z_]+") || isClass(name)),
+            requiresEach(
+                    "spring\\.sql\\.init\\.(schema|data)locations",
+                    "files that exist",
+                    location -> isSetTo("spring.sql.init.mode", "never") || mayExist(location)),
+            requiresEach(
+                    "management\\.endpoints\\.web\\.exposure\\.(in|ex)clude",
+                    "endpoint ids or *",
+                    id -> id.matches("\\*|[a-z][a-zA-Z0-9.-]*")),
+            requires(
+                    "management\\.endpoint\\.health\\.group\\.\\w+\\.additionalpath",
+                    "server:PATH or management:PATH",
+                    path -> path.matches("(?i)(server|management):.+")),
+            requires(
+                    "management\\.endpoints\\.web\\.cors\\.allow(edorigins|credentials)",
+                    "no credentials for the origin *",
+                    value -> !isSetTo("management.endpoints.web.cors.allowed-origins", "*")
+                            || !isSetTo("management.endpoints.web.cors.allow-credentials", "true")),
+            requires(
+                    "server\\.ssl\\.enabled",
+                    "a key store, a certificate or a bundle too",
+                    value -> !Boolean.parseBoolean(value)
+                            || Stream.of("key-store", "key-store-type", "certificate", "bundle")
+                                    .anyMatch(each -> hasProperty("server.ssl." + each))
+                            || hasOwnSslSetup()),
+            requires(
+                    SERVER + "ssl\\.bundle",
+                    "a bundle below spring.ssl.bundle",
+                    name -> isSslBundle(name) || hasOwnSslSetup()),
             requires("spring\\.datasource\\.type", "a DataSource class", this::isDataSource),
             requires(
                     "spring\\.cache\\.type",
                     "a cache whose library is on the class path",
                     type -> isClass(CACHE_LIBRARIES.getOrDefault(type.toLowerCase(Locale.ROOT), Map.class.getName()))),
-            requires(
-                    "management\\.endpoint\\.health\\.group\\.\\w+\\.(in|ex)clude(\\[\\d+])?",
+            requiresEach(
+                    "management\\.endpoint\\.health\\.group\\.\\w+\\.(in|ex)clude",
                     "names of health contributors",
-                    names -> Arrays.stream(names.split(",")).map(String::strip).allMatch(this::mayBeHealthContributor)),
+                    this::mayBeHealthContributor),
             requires("spring\\.jackson\\.dateformat", "a date pattern or a class", this::isDateFormat));
 
     /** @param keys matches names in lower case and without dashes */
@@ -172,6 +239,13 @@ private static final int PORT_MAX = 65_535;
      */
     void check(PropertyDiff diff, Set<ConfigurationPropertyName> boundKeys) {
         Binder values = diff.newValues().binder();
+        Rule<String> imports = requiresEach(
+                "spring\\.config\\.import",
+                "files that exist",
+                location -> !location.matches("(classpath:|file:)[^\\[$;]*[^/\\]]") || mayExist(location));
+        for (ConfigurationPropertyName key : diff.findChangedDirectives())
+            if (imports.covers(key))
+                diff.newValues().sources().forEach(source -> imports.check(key, new Binder(source)));
         for (ConfigurationPropertyName key : diff.changedNames()) {
             for (Rule<?> rule : environmentRules) if (rule.covers(key)) rule.check(key, values);
             for (Rule<?> rule : componentRules)
@@ -181,9 +255,11 @@ private static final int PORT_MAX = 65_535;
     }
 
     /** Returns whether validation knows all of Spring Boot's requirements for a key. */
-static boolean isFullyChecked(ConfigurationPropertyName key) { return FULLY_CHECKED.matcher(key.toString().replace("-", "")).matches(); }
+    static boolean isFullyChecked(ConfigurationPropertyName key) {
+        return FULLY_CHECKED.matcher(key.toString().replace("-", "")).matches();
+    }
 
-private static boolean isDisabled(ConfigurationPropertyName component, Binder values) {
+    private static boolean isDisabled(ConfigurationPropertyName component, Binder values) {
         return values.bind(component.append("enabled"), Bindable.of(String.class))
                 .map("false"::equalsIgnoreCase)
                 .orElse(false);
@@ -197,6 +273,33 @@ private static boolean isDisabled(ConfigurationPropertyName component, Binder va
     private static Rule<String> requires(String keys, String expected, Predicate<String> accepts) {
         return new Rule<>(
                 Pattern.compile(keys), String.class, expected, value -> value.isBlank() || accepts.test(value.strip()));
+    }
+
+    /** Covers both forms of a list: comma-separated and indexed. */
+    private static Rule<String> requiresEach(String keys, String expected, Predicate<String> accepts) {
+        return requires(keys + "(\\[\\d+])?", expected, list -> Arrays.stream(list.split(","))
+                .map(String::strip)
+                .allMatch(accepts));
+    }
+
+    private boolean isSetTo(String key, String value) {
+        return value.equalsIgnoreCase(context.getEnvironment().getProperty(key));
+    }
+
+    private boolean isSslBundle(String name) {
+        PropertyView values = PropertyView.current((ConfigurableEnvironment) context.getEnvironment());
+        return Stream.of("jks", "pem")
+                .anyMatch(type -> values.hasValueBelow(PropertyDiff.nameOf("spring.ssl.bundle." + type + "." + name)));
+    }
+
+    /** Returns whether a bean from outside Spring Boot may supply certificates. */
+    private boolean hasOwnSslSetup() {
+        return Arrays.stream(context.getBeanDefinitionNames())
+                .map(name -> context.getType(name, false))
+                .filter(type -> type != null && !type.getName().startsWith("org.springframework.boot."))
+                .flatMap(type -> ClassUtils.getAllInterfacesForClassAsSet(type).stream())
+                .anyMatch(type ->
+                        type.getSimpleName().matches("Ssl.*|(WebServerFactory|TomcatConnector|\\w+Server)Customizer"));
     }
 
     /** The application's own ports are free once it has stopped. */
@@ -223,6 +326,7 @@ private static boolean isDisabled(ConfigurationPropertyName component, Binder va
 
     /** Checks local locations only. Inline certificates and other protocols pass. */
     private boolean mayExist(String location) {
+        if (location.contains("*")) return true;
         if (location.startsWith("classpath:") || location.startsWith("file:"))
             return context.getResource(location).exists();
         return location.contains(":")

@@ -1,6 +1,5 @@
 package dev.attune.spring.source;
 
-import java.util.function.Supplier;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.model.config.FileContent;
@@ -11,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -158,6 +159,14 @@ public final class PropertyDiff {
         return Collections.unmodifiableSet(releasedKeys);
     }
 
+    /** Returns the changed keys that load further files. Spring Boot processes these in every source, so nothing overrides them. */
+    public List<ConfigurationPropertyName> findChangedDirectives() {
+        return importedKeys.stream()
+                .filter(key -> key.startsWith("spring.config.import") || key.startsWith("spring.profiles.include"))
+                .map(PropertyDiff::nameOf)
+                .toList();
+    }
+
     /** Returns the keys whose effective value changed, spelled as in their source. */
     public Set<String> changedKeys() {
         return Collections.unmodifiableSet(changedKeys);
@@ -240,10 +249,11 @@ public final class PropertyDiff {
     /** Runs {@code test} while the calling thread sees the old snapshot. */
     public boolean testOldValues(Predicate<PropertyView> test) {
         return readOldValues(() -> test.test(before));
-}
+    }
 
-/** Runs {@code reader} while the calling thread sees the old snapshot. */
-public <T> T readOldValues(Supplier<T> reader) { return connection.inspect(application, change.before(), reader);
+    /** Runs {@code reader} while the calling thread sees the old snapshot. */
+    public <T> T readOldValues(Supplier<T> reader) {
+        return connection.inspect(application, change.before(), reader);
     }
 
     /** Returns the view for binding the old values. The calling thread must see the old snapshot. */

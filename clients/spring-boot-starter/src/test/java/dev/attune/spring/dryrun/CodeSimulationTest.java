@@ -166,8 +166,10 @@ class CodeSimulationTest {
     }
 
     private static Optional<String> simulate(Method sample, long x, int b) {
-        return CodeSimulation.findCertainFailure(
-                "sample", simulation -> simulation.runPart("sample", () -> simulation.invoke(SpecialValue.NULL, sample, List.of(x, b))));
+        return CodeSimulation.findCertainFailure("sample", simulation -> {
+            simulation.runPart("sample", () -> simulation.invoke(SpecialValue.NULL, sample, List.of(x, b)));
+            return simulation.traceOf("sample");
+        });
     }
 
     @ParameterizedTest

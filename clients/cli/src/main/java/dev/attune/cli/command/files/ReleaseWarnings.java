@@ -66,9 +66,14 @@ final class ReleaseWarnings {
                 .say("attune: " + rejected + " of " + all + " instances " + what + ": "
                         + String.join("; ", outcome.reasons()));
         String address = FileAddress.show(file);
-context.terminal().say("attune: release " + release + " is still published. New and restarted instances load it, and fail to start if it is invalid.");
-context.terminal().say("attune: to roll back, find the last good release with 'attune history " + address + "' and run 'attune rollback " + address + " RELEASE'.");
-return rejected == all ? 1 : 0;
+        context.terminal()
+                .say(
+                        "attune: release " + release
+                                + " is still published. New and restarted instances load it, and fail to start if it is invalid.");
+        context.terminal()
+                .say("attune: to roll back, find the last good release with 'attune history " + address
+                        + "' and run 'attune rollback " + address + " RELEASE'.");
+        return rejected == all ? 1 : 0;
     }
 
     /** Returns one line for each effect, with the keys that have it. Returns nothing if no instance is connected. */
@@ -82,9 +87,14 @@ return rejected == all ? 1 : 0;
         }
         List<String> lines = new ArrayList<>();
         groups.forEach((heading, keys) -> lines.add(heading + ": " + KeyEffectText.join(keys)));
-        List<String> unverified = outcome.keys().stream().filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED)).map(OutcomeResponse.Key::key).distinct().toList();
-if (!unverified.isEmpty()) lines.add(KeyStatus.UNVERIFIED + KeyEffectText.join(unverified) + "; restart one instance to check");
-int unknown = outcome.keysUnknown();
+        List<String> unverified = outcome.keys().stream()
+                .filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED))
+                .map(OutcomeResponse.Key::key)
+                .distinct()
+                .toList();
+        if (!unverified.isEmpty())
+            lines.add(KeyStatus.UNVERIFIED + KeyEffectText.join(unverified) + "; restart one instance to check");
+        int unknown = outcome.keysUnknown();
         if (unknown > 0) lines.add("effect unknown on " + unknown + " instances that do not report key statuses");
         int open = all - outcome.applied() - outcome.rejected();
         if (open > 0) lines.add("no report yet from " + open + " of " + all + " instances; see attune instances");

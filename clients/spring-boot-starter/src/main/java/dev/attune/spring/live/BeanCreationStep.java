@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -27,6 +28,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class BeanCreationStep implements ReleaseStep {
     static final String REJECT_UNVERIFIED = "attune.validation.reject-unverified";
 
+    // Spring Boot reads these keys at startup to set up its own components.
+    private static final Pattern BOOT_KEYS = Pattern.compile("(server|management|logging|spring\\.datasource)\\..*");
     private static final int NAMED_KEYS_MAX = 10;
     // Each explored path costs one more simulated start. Further beans stay unverified.
     private static final int EXPLORED_BEANS_MAX = 8;
@@ -131,7 +134,9 @@ final class BeanCreationStep implements ReleaseStep {
     /** Profiles and the application's own conditions are not evaluated, so a change to their keys can add or remove beans. */
     private BeanSetChange findChange(SimulationScope scope) {
         for (String key : scope.diff.changedKeys())
-            if (key.startsWith("spring.profiles.") || scope.isReadBy(KeyReader.STARTUP, PropertyDiff.nameOf(key)))
+            if (key.startsWith("spring.profiles.")
+                    || (!BOOT_KEYS.matcher(key).matches()
+                            && scope.isReadBy(KeyReader.STARTUP, PropertyDiff.nameOf(key))))
                 conditionValues.computeIfAbsent(key, scope.diff::oldValue);
         BeanSetChange known = conditions.findChange();
         long changed = conditionValues.entrySet().stream()

@@ -116,6 +116,7 @@ final class UnverifiedKeys {
                                         .toList());
             if (atStartup || KeyStatusResolver.isReadEarly(key))
                 add(List.of(key), "Spring Boot or a condition reads the key outside of any bean");
+            if (change.mayAdd()) add(List.of(key), "a changed condition or profile may add beans that read the key");
         });
         add(scope.diff.findChangedDirectives(), "the next start loads other files");
         return reasons;

@@ -1,8 +1,11 @@
 package dev.attune.spring.source;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +37,9 @@ public final class PropertyView {
 
     private final List<ConfigurationPropertySource> sources = new ArrayList<>();
     private final PlaceholdersResolver placeholders;
+    private final Map<String, ResolvedText> resolvedTexts = new HashMap<>();
+
+    private record ResolvedText(String text, Set<String> references) {}
 
     /**
      * The property source that decides a key.
@@ -151,6 +157,15 @@ public final class PropertyView {
      */
     public String resolveForComparison(String text, Set<String> references) {
         if (!text.contains("${")) return text;
+        ResolvedText resolved = resolvedTexts.computeIfAbsent(text, each -> {
+            Set<String> keys = new HashSet<>();
+            return new ResolvedText(resolveRecording(each, keys), keys);
+        });
+        references.addAll(resolved.references());
+        return resolved.text();
+    }
+
+    private String resolveRecording(String text, Set<String> references) {
         MutablePropertySources recording = new MutablePropertySources();
         recording.addFirst(new PropertySource<Object>("references") {
             @Override

@@ -6,10 +6,13 @@ import ch.qos.logback.core.spi.ScanException;
 import dev.attune.spring.source.PropertyDiff;
 import dev.attune.spring.source.PropertyView;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.Charset;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.text.SimpleDateFormat;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -22,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.boot.Banner;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.ansi.AnsiOutput;
 import org.springframework.boot.cloud.CloudPlatform;
@@ -51,20 +55,13 @@ final class StartupRules {
     private static final int PORT_MAX = 65_535;
 
     private static final Map<String, String> CACHE_LIBRARIES = Map.of(
-            "redis",
-            "org.springframework.data.redis.cache.RedisCacheManager",
-            "caffeine",
-            "com.github.benmanes.caffeine.cache.Caffeine",
-            "hazelcast",
-            "com.hazelcast.core.HazelcastInstance",
-            "couchbase",
-            "com.couchbase.client.java.Cluster",
-            "infinispan",
-            "org.infinispan.Cache",
-            "cache2k",
-            "org.cache2k.Cache",
-            "jcache",
-            "javax.cache.Caching");
+            "redis", "org.springframework.data.redis.cache.RedisCacheManager",
+            "caffeine", "com.github.benmanes.caffeine.cache.Caffeine",
+            "hazelcast", "com.hazelcast.core.HazelcastInstance",
+            "couchbase", "com.couchbase.client.java.Cluster",
+            "infinispan", "org.infinispan.Cache",
+            "cache2k", "org.cache2k.Cache",
+            "jcache", "javax.cache.Caching");
 
     private final ApplicationContext context;
 
@@ -96,7 +93,10 @@ final class StartupRules {
                     "spring\\.profiles\\.(active|default|include)(\\[\\d+])?",
                     "profile names",
                     names -> names.matches("[\\p{L}\\d_.+@, -]+")),
-            requires("spring\\.profiles", "spring.config.activate.on-profile instead of this key", value -> false),
+            requires(
+                    "spring\\.profiles",
+                    "spring.config.activate.on-profile instead of this key",
+                    value -> String.valueOf(SpringBootVersion.getVersion()).startsWith("2.")),
             requiresEach(
                     "spring\\.main\\.sources",
                     "classes on the class path",
@@ -192,6 +192,10 @@ final class StartupRules {
                                     .anyMatch(each -> hasProperty("server.ssl." + each))
                             || hasOwnSslSetup()),
             requires(
+                    "server\\.ssl\\.keystore(password)?",
+                    "a key store that opens with its password",
+                    value -> mayOpenKeyStore()),
+            requires(
                     SERVER + "ssl\\.bundle",
                     "a bundle below spring.ssl.bundle",
                     name -> isSslBundle(name) || hasOwnSslSetup()),
@@ -279,11 +283,32 @@ final class StartupRules {
     private static Rule<String> requiresEach(String keys, String expected, Predicate<String> accepts) {
         return requires(keys + "(\\[\\d+])?", expected, list -> Arrays.stream(list.split(","))
                 .map(String::strip)
+                .filter(each -> !each.isEmpty())
                 .allMatch(accepts));
     }
 
     private boolean isSetTo(String key, String value) {
         return value.equalsIgnoreCase(context.getEnvironment().getProperty(key));
+    }
+
+    /** Checks local JKS and PKCS12 files only. */
+    private boolean mayOpenKeyStore() {
+        Environment settings = context.getEnvironment();
+        String location = settings.getProperty("server.ssl.key-store", "");
+        String password = settings.getProperty("server.ssl.key-store-password", "");
+        String type = settings.getProperty("server.ssl.key-store-type", "JKS");
+        if (!location.matches("(classpath|file):.+")
+                || password.isEmpty()
+                || !type.matches("(?i)JKS|PKCS12")
+                || hasProperty("server.ssl.bundle")
+                || hasProperty("server.ssl.certificate")
+                || hasOwnSslSetup()) return true;
+        try (InputStream content = context.getResource(location).getInputStream()) {
+            KeyStore.getInstance(type).load(content, password.toCharArray());
+            return true;
+        } catch (IOException | GeneralSecurityException unreadable) {
+            return false;
+        }
     }
 
     private boolean isSslBundle(String name) {

@@ -351,7 +351,7 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** What the protocols beside the API's own serve. */
-    public Set<String> guestCalls() {
+    public Set<String> streamingCalls() {
         Set<String> all = new TreeSet<>();
         table.guests().forEach(each -> all.addAll(each.calls()));
         return all;

@@ -55,7 +55,7 @@ public record HttpOptions(
     }
 
     /** The same with other waits. */
-    public HttpOptions withPace(HttpTimeouts other) {
+    public HttpOptions withTimeouts(HttpTimeouts other) {
         return new HttpOptions(host, port, tls, connectionsMax, unprovenPerAddressMax, other);
     }
 

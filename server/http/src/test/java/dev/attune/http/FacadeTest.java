@@ -136,7 +136,7 @@ final class FacadeTest {
         CompletableFuture<SseStream> opened = new CompletableFuture<>();
         running.table.add(Route.get("/lines", Permission.PUBLIC, "lines", request -> Reply.jsonLines(opened::complete)
                 .now()));
-        running.listen(HttpOptions.loopback(0).withPace(HttpTimeouts.usual().withIdle(Duration.ofSeconds(3))));
+        running.listen(HttpOptions.loopback(0).withTimeouts(HttpTimeouts.usual().withIdle(Duration.ofSeconds(3))));
         try (RunningListener.Wire wire = running.connect()) {
             wire.send("GET /lines HTTP/1.1\nHost: x\nConnection: close\n\n");
             SseStream stream = opened.get(1, TimeUnit.MINUTES);

@@ -146,7 +146,7 @@ final class HttpRulesTest {
 
     @Test
     void bodyThatDoesNotArrive_isGivenUpWithAnAnswer() throws Exception {
-        running.listen(HttpOptions.loopback(0).withPace(HttpTimeouts.usual().withBody(Duration.ofMillis(200))));
+        running.listen(HttpOptions.loopback(0).withTimeouts(HttpTimeouts.usual().withBody(Duration.ofMillis(200))));
 
         assertThat(answer("PUT /text HTTP/1.1\nHost: x\nContent-Length: 5\n\nag"))
                 .startsWith("HTTP/1.1 408");
@@ -154,7 +154,7 @@ final class HttpRulesTest {
 
     @Test
     void quietStream_showsSignsOfLifeAndIsNotBuffered() throws Exception {
-        running.listen(HttpOptions.loopback(0).withPace(HttpTimeouts.usual().withHeartbeat(Duration.ofMillis(50))));
+        running.listen(HttpOptions.loopback(0).withTimeouts(HttpTimeouts.usual().withHeartbeat(Duration.ofMillis(50))));
         try (RunningListener.Wire wire = running.connect()) {
             wire.send("GET /events HTTP/1.1\nHost: x\n\n");
 

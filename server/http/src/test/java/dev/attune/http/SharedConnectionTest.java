@@ -71,7 +71,7 @@ final class SharedConnectionTest {
     @Test
     void slowUpload_endsAlone() throws Exception {
         int port = running.listen(
-                HttpOptions.loopback(0).withPace(HttpTimeouts.usual().withBody(Duration.ofMillis(200))));
+                HttpOptions.loopback(0).withTimeouts(HttpTimeouts.usual().withBody(Duration.ofMillis(200))));
         HttpClient client = client();
         CompletableFuture<Void> seen = follow(client, port);
 

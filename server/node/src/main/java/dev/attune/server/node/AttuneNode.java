@@ -469,8 +469,8 @@ public final class AttuneNode implements AutoCloseable {
     }
 
     /** Every call of the protocols beside REST, for the tests that must cover all. */
-    public Set<String> guestCalls() {
-        return listener.guestCalls();
+    public Set<String> streamingCalls() {
+        return listener.streamingCalls();
     }
 
     /** Every route of a node, for the tests that must cover all. */

@@ -61,8 +61,8 @@ public final class RunningNode implements AutoCloseable {
         return node.routes();
     }
 
-    public Set<String> guestCalls() {
-        return node.guestCalls();
+    public Set<String> streamingCalls() {
+        return node.streamingCalls();
     }
 
     public String token(String role) throws IOException, InterruptedException {

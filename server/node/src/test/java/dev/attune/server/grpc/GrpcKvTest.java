@@ -114,7 +114,7 @@ final class GrpcKvTest extends SharedNodeFixture {
         Set<String> defined = new TreeSet<>();
         KvProto.getDescriptor().findServiceByName("Kv").getMethods().forEach(each -> defined.add(each.getName()));
         Set<String> served = new TreeSet<>();
-        node.guestCalls().forEach(each -> served.add(each.substring("/attune.v1.Kv/".length())));
+        node.streamingCalls().forEach(each -> served.add(each.substring("/attune.v1.Kv/".length())));
         assertThat(served).isEqualTo(defined).isEqualTo(new TreeSet<>(NEEDS.keySet()));
 
         List<String> roles = List.of("reader", "publisher", "admin");

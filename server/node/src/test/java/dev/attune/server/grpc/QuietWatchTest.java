@@ -24,7 +24,7 @@ final class QuietWatchTest {
     void watchWithoutChanges_getsProgressMarks(@TempDir Path directory) throws Exception {
         // A client that does not answer a ping for as long is given up, so it must have time on a busy machine.
         HttpOptions often =
-                HttpOptions.loopback(0).withPace(HttpTimeouts.usual().withHeartbeat(Duration.ofSeconds(2)));
+                HttpOptions.loopback(0).withTimeouts(HttpTimeouts.usual().withHeartbeat(Duration.ofSeconds(2)));
         try (RunningNode node = RunningNode.start(directory.resolve("data"), options -> options.withHttp(often));
                 KvClientStub client = new KvClientStub(node.port())) {
             StreamProbe<WatchRequest, WatchResponse> watch = new StreamProbe<>(client.open(

@@ -31,7 +31,7 @@ final class QuietSessionTest {
             "m1",
             keyspace,
             SessionFakes.NO_SUBSCRIPTIONS,
-            HttpOptions.loopback(0).withPace(HttpTimeouts.usual().withIdle(Duration.ofSeconds(5))));
+            HttpOptions.loopback(0).withTimeouts(HttpTimeouts.usual().withIdle(Duration.ofSeconds(5))));
 
     @AfterEach
     void stop() {

@@ -53,12 +53,20 @@ public final class PackedKeys extends AbstractMap<String, String> {
      */
     public static Map<String, String> pack(Map<String, String> keys, String sha256) {
         if (keys.size() < KEYS_MIN) return keys;
-        long characters = 0;
-        for (Map.Entry<String, String> each : keys.entrySet())
-            characters += each.getKey().length() + each.getValue().length();
+        long characters = countCharacters(keys);
         return characters > (long) CHARACTERS_PER_KEY * keys.size()
                 ? keys
                 : new PackedKeys(keys, (int) characters, HexFormat.fromHexDigitsToLong(sha256, 0, 16));
+    }
+
+    /** Returns the total length of all keys and values. Nesting and aliases can make it far greater than the size of their file. */
+    public static long countCharacters(@Nullable Map<String, String> keys) {
+        if (keys == null) return 0;
+        if (keys instanceof PackedKeys packed) return packed.text.length();
+        long characters = 0;
+        for (Map.Entry<String, String> each : keys.entrySet())
+            characters += each.getKey().length() + each.getValue().length();
+        return characters;
     }
 
     /** Returns an unmodifiable copy in the same order. Packed keys are shared instead. */

@@ -51,7 +51,19 @@ final class RequestRunner {
                 .whenComplete((counted, failure) -> request.responseMemory().close());
     }
 
-    private static CompletableFuture<Reply> handle(Request request) {
+    private CompletableFuture<Reply> handle(Request request) {
+        if (!(request.route().handler() instanceof Route.BulkHandler)) return callHandler(request);
+        Context loop = vertx.getOrCreateContext();
+        return memory.bulkRequests()
+                .run(
+                        start -> loop.runOnContext(go -> start.run()),
+                        () -> request.isAbandoned()
+                                ? CompletableFuture.failedFuture(
+                                        new AttuneException(ErrorCode.UNAVAILABLE, "The client has disconnected."))
+                                : callHandler(request));
+    }
+
+    private static CompletableFuture<Reply> callHandler(Request request) {
         try {
             return request.route().handler().handle(request);
         } catch (RuntimeException e) {

@@ -6,6 +6,7 @@ import dev.attune.http.RouteContract.Content;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * One call of the API. It cannot be made without a permission.
@@ -93,6 +94,19 @@ public record Route(
     /** Returns a copy with another handler. */
     public Route handledBy(RouteHandler other) {
         return new Route(method, path, permission, operationId, summary, query, verbs, bodyBytesMax, other, contract);
+    }
+
+    /** Declares that the handler collects a large result from many files, so that only a few such requests may run at once. */
+    public Route bulk() {
+        return handledBy(new BulkHandler(handler));
+    }
+
+    /** Marks the handler of a {@linkplain #bulk bulk} route. */
+    record BulkHandler(RouteHandler target) implements RouteHandler {
+        @Override
+        public CompletableFuture<Reply> handle(Request request) {
+            return target.handle(request);
+        }
     }
 
     /** Declares a JSON request body. */

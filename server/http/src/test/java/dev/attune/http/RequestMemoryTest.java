@@ -10,6 +10,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +55,12 @@ class RequestMemoryTest {
         }));
         running.table.add(Route.get("/slow", Permission.PUBLIC, "slow", request -> new CompletableFuture<Reply>()
                 .completeOnTimeout(Reply.bytes(200, "text/plain", content), 300, TimeUnit.MILLISECONDS)));
+        running.table.add(Route.get("/bulk", Permission.PUBLIC, "bulk", request -> {
+                    CompletableFuture<Reply> reply = new CompletableFuture<>();
+                    handling.add(reply);
+                    return reply;
+                })
+                .bulk());
         running.listen(HttpOptions.loopback(0));
     }
 
@@ -164,6 +171,22 @@ class RequestMemoryTest {
 
         others.close();
         awaitAllReleased();
+    }
+
+    @Test
+    void bulkRequests_runInTurnAndAreRefusedDuringABacklog() throws IOException {
+        try (Wire first = running.connect()) {
+            first.send("GET /bulk HTTP/1.1\nHost: h\n\n");
+            await().until(() -> handling.size() == 1);
+            var second = memory.bulkRequests()
+                    .run(Runnable::run, () -> Reply.empty(204).now());
+            await().during(Duration.ofMillis(1_100)).until(() -> !second.isDone());
+
+            assertThat(get("/bulk", "}")).startsWith("HTTP/1.1 429").contains("1 at a time");
+
+            handling.get(0).completeExceptionally(memory.responses().refusal());
+            await().until(second::isDone);
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.attune.config.format;
 
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -12,6 +14,9 @@ final class FlatKeys {
     private static final int KEY_LENGTH_MAX = 1024;
     private static final int KEY_CHARACTERS_MAX = 10 << 20;
     private static final int VALUE_CHARACTERS_MAX = 8 << 20;
+
+    // With the default heap, this is above the sum of the two limits.
+    private static final long HEAP_CHARACTERS = Runtime.getRuntime().maxMemory() / 26;
 
     /** What all documents of a file hold together. */
     static final class Size {
@@ -57,6 +62,12 @@ final class FlatKeys {
         size.valueCharacters += value.length();
         if (size.valueCharacters > VALUE_CHARACTERS_MAX)
             throw place.invalid("values: more than " + VALUE_CHARACTERS_MAX + " characters in one file");
+        // The file is valid, so readers must not treat it as one without keys.
+        if (size.keyCharacters + size.valueCharacters > HEAP_CHARACTERS)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The keys and values of a file have more than " + HEAP_CHARACTERS
+                            + " characters, the limit for this heap size. Use less nesting, or raise ATTUNE_HEAP.");
         keys.put(key, value);
     }
 

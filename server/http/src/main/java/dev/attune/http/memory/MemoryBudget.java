@@ -27,6 +27,7 @@ public final class MemoryBudget {
     private final MemoryShare files;
     private final MemoryShare updates;
     private final MemoryShare signals;
+    private final BulkRequestQueue bulkRequests;
 
     /** @param bytes returns the size of the budget, which may change */
     public MemoryBudget(LongSupplier bytes) {
@@ -37,6 +38,7 @@ public final class MemoryBudget {
         files = share("files", bytes, 20);
         updates = share("updates", bytes, 2);
         signals = share("signals", bytes, 15);
+        bulkRequests = new BulkRequestQueue(bytes);
     }
 
     /** Returns the budget of this JVM's heap, which shrinks as the key index grows. */
@@ -87,6 +89,10 @@ public final class MemoryBudget {
     /** The metrics and log lines that applications report. */
     public MemoryShare signals() {
         return signals;
+    }
+
+    public BulkRequestQueue bulkRequests() {
+        return bulkRequests;
     }
 
     /** Returns the largest result of one read. */

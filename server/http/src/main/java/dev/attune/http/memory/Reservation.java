@@ -13,6 +13,11 @@ public final class Reservation implements AutoCloseable {
         this.share = share;
     }
 
+    /** Returns the size of the whole share. */
+    public long limit() {
+        return share.limit();
+    }
+
     /** Returns the reserved size. */
     public long bytes() {
         return Math.max(0, bytes.get());

@@ -22,7 +22,9 @@ public final class NodeThreads implements AutoCloseable {
         timer = new ScheduledThreadPoolExecutor(1, factory("attune-timer-" + node));
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         backups = Executors.newSingleThreadScheduledExecutor(factory("attune-backup-" + node));
-        int count = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
+        Runtime jvm = Runtime.getRuntime();
+        // A thread can need many megabytes to parse even a small file.
+        int count = (int) Math.max(2, Math.min(jvm.availableProcessors() / 2, jvm.maxMemory() / (80 << 20)));
         readers = Executors.newFixedThreadPool(count, factory("attune-read-" + node, SharedThread::new));
         workers = Executors.newFixedThreadPool(count, factory("attune-work-" + node, SharedThread::new));
     }

@@ -33,7 +33,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
     /** Estimates the memory that this takes: the text, the same again in keys and values, and their objects. */
     long bytes() {
         return OVERHEAD_BYTES
-                + TEXT_WEIGHT * content.text().size()
+                + TEXT_WEIGHT * Math.max(content.text().size(), PackedKeys.countCharacters(content.keys()))
                 + (layer == null ? 0 : (long) KEY_BYTES * layer.keys().size());
     }
 

@@ -7,6 +7,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.PackedKeys;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Encoder;
 import java.util.List;
@@ -100,7 +101,7 @@ public final class SharedUpdate implements SubscriptionMessage {
         long text = Math.max(
                 file.text().size(),
                 file.layers().stream().mapToLong(each -> each.text().size()).sum());
-        return TEXT_COPIES * text
+        return TEXT_COPIES * Math.max(text, PackedKeys.countCharacters(file.keys()))
                 + (file.keys() == null ? 0 : (long) KEY_BYTES * file.keys().size());
     }
 

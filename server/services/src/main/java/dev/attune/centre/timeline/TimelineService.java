@@ -159,12 +159,14 @@ public final class TimelineService {
         private final Principal caller;
         private final List<TimelineEntry> done = new ArrayList<>();
         private final Reservation memory;
+        private final long admittedBytes;
         private long comparedBytes;
         private long resultBytes;
         private boolean full;
 
         KeyComparison(Principal caller, Reservation memory) {
             this.memory = memory;
+            this.admittedBytes = memory.bytes();
             this.caller = caller;
         }
 
@@ -179,8 +181,7 @@ public final class TimelineService {
         }
 
         private CompletableFuture<Void> add(TimelineEntry entry) {
-            if (full && entry.atMillis() != done.get(done.size() - 1).atMillis())
-                return CompletableFuture.completedFuture(null);
+            if (full && mayEndBefore(entry)) return CompletableFuture.completedFuture(null);
             if (entry.number() == 0)
                 return CompletableFuture.completedFuture(entry).thenAccept(done::add);
             return files.read(caller, entry.file(), entry.number(), ReadLevel.STALE)
@@ -194,14 +195,32 @@ public final class TimelineService {
                     .thenAccept(keys -> append(entry, keys));
         }
 
+        private boolean mayEndBefore(TimelineEntry entry) {
+            return !done.isEmpty()
+                    && entry.atMillis() != done.get(done.size() - 1).atMillis();
+        }
+
         private void append(TimelineEntry entry, List<KeyDiff.Entry> keys) {
-            done.add(entry.withKeys(
-                    keys.stream().map(key -> key.mapValues(Secrets::mask)).toList()));
             for (KeyDiff.Entry each : keys)
                 resultBytes += KEY_BYTES + (long) MemoryBudget.READ_WEIGHT * each.countCharacters();
-            boolean fits = resultBytes <= memory.bytes() || memory.tryResize(resultBytes);
-            if (!fits) memory.resize(resultBytes);
+            boolean fits =
+                    resultBytes <= memory.bytes() || (resultBytes <= memory.limit() && memory.tryResize(resultBytes));
             full |= !fits || comparedBytes >= COMPARED_BYTES;
+            if (!fits && mayEndBefore(entry)) return;
+            if (!fits) overdraw();
+            done.add(entry.withKeys(
+                    keys.stream().map(key -> key.mapValues(Secrets::mask)).toList()));
+        }
+
+        /** Makes room for an entry that the page must have. An admitted request may take up to twice its reservation. */
+        private void overdraw() {
+            if (resultBytes > 2 * memory.limit())
+                throw new AttuneException(
+                        ErrorCode.TOO_LARGE,
+                        "The changed keys of one release or change need more than " + 2 * memory.limit()
+                                + " bytes of memory, this node's limit for a timeline (derived from ATTUNE_HEAP). Read the history of each file instead.");
+            if (resultBytes <= 2 * admittedBytes) memory.resize(resultBytes);
+            else memory.require(resultBytes);
         }
 
         private CompletableFuture<List<KeyDiff.Entry>> compareWithParent(Coordinate file, FileView after) {

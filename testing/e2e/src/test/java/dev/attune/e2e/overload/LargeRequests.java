@@ -219,6 +219,18 @@ final class LargeRequests {
                 : first;
     }
 
+    /** Releases a file of 11 KB whose keys have four million characters. */
+    static RequestOutcome releaseNestedFile(NodeClient node, String environment, int digit) throws IOException {
+        String path = IntStream.range(0, 55)
+                .mapToObj(depth -> " ".repeat(depth) + "a-long-level-name:\n")
+                .collect(Collectors.joining());
+        return node.send(
+                API,
+                "PUT",
+                "/api/v1/envs/" + environment + "/apps/nested/files/a.yaml",
+                utf8(path + " ".repeat(55) + environment + ": [" + (digit + ",").repeat(4_000) + "0]\n"));
+    }
+
     private void addStreams() {
         byName.put("stalled watch", (node, n) -> stall(node, "/api/v1/watch?prefix=&previous&from=2"));
         byName.put("stalled subscriber", (node, n) -> stall(node, APPS + application(n) + "/subscribe"));

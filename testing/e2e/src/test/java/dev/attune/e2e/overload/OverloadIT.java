@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -92,7 +95,10 @@ class OverloadIT {
                         .as("small requests refused")
                         .isZero();
 
-                if (mebibytes == SMALL_HEAP_MIB) awaitResponseToEveryKind(nodes.get(0));
+                if (mebibytes == SMALL_HEAP_MIB) {
+                    awaitResponseToEveryKind(nodes.get(0));
+                    compareNestedFiles(nodes.get(0));
+                }
                 for (NodeClient node : nodes) awaitMemoryReleased(node);
                 for (NodeClient node : nodes)
                     untilServed(() -> requests.put(node, "small/after" + mebibytes, new byte[1]));
@@ -203,6 +209,23 @@ class OverloadIT {
             awaitResponse(kind, node, 2);
             requests.closeStreams();
         }
+    }
+
+    /** Admission checks go by the size of files, and cannot see how much memory these take. */
+    private static void compareNestedFiles(NodeClient node) throws IOException, InterruptedException {
+        IntStream.range(0, 16).forEach(i -> untilServed(() -> LargeRequests.releaseNestedFile(node, "new", i % 10)));
+        untilServed(() -> LargeRequests.releaseNestedFile(node, "old", 0));
+        ExecutorService clients = Executors.newCachedThreadPool();
+        try {
+            for (String path : List.of("apps/nested/timeline", "compare?from=old")) {
+                Callable<RequestOutcome> request = () -> node.get(API, "/api/v1/envs/new/" + path);
+                clients.invokeAll(Collections.nCopies(6, request));
+                assertSurvived(node.server());
+            }
+        } finally {
+            clients.shutdownNow();
+        }
+        untilServed(() -> node.get(API, "/api/v1/envs/new/apps/nested/timeline"));
     }
 
     private void awaitResponse(String kind, NodeClient node, int number) {

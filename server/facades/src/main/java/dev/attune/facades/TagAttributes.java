@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -27,16 +26,7 @@ public record TagAttributes(String prefix) {
 
     /** Returns the attributes by name, as a mutable map. */
     public Map<String, String> read(FileSettings settings) {
-        Map<String, String> attributes = new TreeMap<>();
-        for (String tag : settings.tags())
-            if (isAttribute(tag)) {
-                int equals = tag.indexOf('=');
-                attributes.put(tag.substring(prefix.length(), equals), tag.substring(equals + 1));
-            }
-        for (String name : List.copyOf(attributes.keySet()))
-            for (int part = 2; attributes.containsKey(name + "+" + part); part++)
-                attributes.put(name, attributes.get(name) + attributes.remove(name + "+" + part));
-        return attributes;
+        return settings.readAttributes(prefix);
     }
 
     /** Returns the tags that are not attributes of this protocol. */

@@ -21,7 +21,25 @@ public record SettingsEdit(FileSettings before, FileSettings after) {
     public boolean needsApproval() {
         return before.shared() != after.shared()
                 || !before.schema().equals(after.schema())
-                || !before.format().equals(after.format());
+                || !before.format().equals(after.format())
+                || changesAlias()
+                || changesServedType();
+    }
+
+    /** Returns whether the edit changes the additional name under which Nacos clients get the file. */
+    public boolean changesAlias() {
+        return changesAttribute("nacos.dataId");
+    }
+
+    /** Returns whether the edit changes the type that Nacos clients get with the content. */
+    public boolean changesServedType() {
+        return changesAttribute("nacos.type");
+    }
+
+    private boolean changesAttribute(String name) {
+        return !before.readAttributes("")
+                .getOrDefault(name, "")
+                .equals(after.readAttributes("").getOrDefault(name, ""));
     }
 
     /** Returns one line for each setting that differs, such as {@code public: false -> true}. */

@@ -9,6 +9,8 @@ import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +78,23 @@ public record FileSettings(
     /** Returns the format of the next release of a file with these settings. */
     public Format formatOf(String file) {
         return format.isEmpty() ? Format.of(file) : Format.parse(format);
+    }
+
+    /**
+     * Returns the tags of the form {@code PREFIXname=value} by name, as a mutable map. A long value continues in {@code PREFIXname+2=} and
+     * so on. An attribute that changes what clients get must also be listed in {@code SettingsEdit}.
+     */
+    public Map<String, String> readAttributes(String prefix) {
+        Map<String, String> attributes = new TreeMap<>();
+        for (String tag : tags) {
+            int equals = tag.indexOf('=');
+            if (tag.startsWith(prefix) && equals >= 0)
+                attributes.put(tag.substring(prefix.length(), equals), tag.substring(equals + 1));
+        }
+        for (String name : List.copyOf(attributes.keySet()))
+            for (int part = 2; attributes.containsKey(name + "+" + part); part++)
+                attributes.put(name, attributes.get(name) + attributes.remove(name + "+" + part));
+        return attributes;
     }
 
     public FileSettings withFormat(String word) {

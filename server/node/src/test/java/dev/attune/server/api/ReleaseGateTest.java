@@ -135,6 +135,48 @@ final class ReleaseGateTest extends SharedNodeFixture {
         callOk("PUT", env + settings, "{}");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"approved", "frozen"})
+    void tagsThatChangeWhatClientsGet_areProtectedFromPublishers(String rule) throws Exception {
+        String env = prepare();
+        String ignored = "nacos.dataId=other";
+        String alias = "nacos.dataId=app";
+        assertThat(putTags(env, FILE, ignored, alias)).isEqualTo(200);
+        impose(env, rule);
+
+        assertThat(putTags(env, FILE)).isEqualTo(412);
+        assertThat(putTags(env, FILE, alias, ignored)).isEqualTo(412);
+        assertThat(putTags(env, FILE, alias, "nacos.dataId+2=x")).isEqualTo(412);
+        assertThat(putTags(env, FILE, alias, "nacos.type=json")).isEqualTo(412);
+        assertThat(putTags(env, APP + "/files/app.json", alias)).isEqualTo(412);
+        assertThat(putTags(env, APP + "/files/new", "nacos.type=json")).isEqualTo(200);
+        assertThat(putTags(env, FILE, "team", "nacos.desc=x", "apollo.comment.default=x", alias))
+                .isEqualTo(200);
+        callOk("PUT", env + FILE + "/settings", "{}");
+    }
+
+    private int putTags(String env, String file, String... tags) throws Exception {
+        String body = Json.write(Map.of("tags", List.of(tags))).toUtf8();
+        return send(env, new Call("PUT", file + "/settings", body)).statusCode();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"approved", "frozen"})
+    void unreleasedFile_cannotTakeTheNameOfAPublicFile(String rule) throws Exception {
+        String env = prepare();
+        String older = "/apps/other/files/App.yaml/settings";
+        String shared = "{\"public\": true}";
+        callOk("PUT", env + older, "{\"owner\": \"ada\"}");
+        callOk("PUT", env + FILE + "/settings", shared);
+        impose(env, rule);
+
+        assertThat(send(env, new Call("PUT", older, shared)).statusCode()).isEqualTo(412);
+        for (String body : List.of(shared, "{}"))
+            assertThat(send(env, new Call("PUT", APP + "/files/new.yaml/settings", body))
+                            .statusCode())
+                    .isEqualTo(200);
+    }
+
     @Test
     void removingARule_doesNotExposeALaterRuleDuringAFreeze() throws Exception {
         String env = prepare();

@@ -45,6 +45,17 @@ final class PublicFiles {
                 });
     }
 
+    /** Completes with whether another public file has the name of this file, which is given with the default overlay. */
+    CompletableFuture<Boolean> isNameTaken(Coordinate file) {
+        return reads.range(FileSettings.all(file.environment()), ReadLevel.LINEARIZABLE)
+                .thenApply(all -> {
+                    List<KeyValue> others = all.stream()
+                            .filter(each -> !FileSettings.file(each.key()).equals(file))
+                            .toList();
+                    return lookUp(others, file.file()).file().isPresent();
+                });
+    }
+
     private static PublicFileLookup lookUp(List<KeyValue> settings, String file) {
         List<KeyValue> named = settings.stream()
                 .filter(each -> FileSettings.file(each.key()).file().equalsIgnoreCase(file))

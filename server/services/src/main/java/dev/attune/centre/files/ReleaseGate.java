@@ -2,6 +2,7 @@ package dev.attune.centre.files;
 
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.UnusableSecrets;
+import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.Draft;
@@ -214,22 +215,33 @@ final class ReleaseGate {
     }
 
     /**
-     * Admits settings of a released file from a caller who is no administrator of the environment. The public flag
-     * decides who gets the file, and a schema is part of this gate, so neither may change without approval.
+     * Admits settings from a caller who is no administrator of the environment. Settings that decide what clients get may
+     * not change without approval. Neither may a schema, which is part of this gate.
+     *
+     * @param released whether the file has a release in any overlay
+     * @param nameIsTaken whether another public file has the same name
      */
-    static void admitSettings(FileSnapshot snapshot, FileSettings wanted, long nowMillis) {
+    static void admitSettings(
+            FileSnapshot snapshot, FileSettings wanted, boolean released, boolean nameIsTaken, long nowMillis) {
         FileSettings now = snapshot.settings();
+        SettingsEdit edit = new SettingsEdit(now, wanted);
         boolean dropsSchema = !now.schema().isEmpty() && !now.schema().equals(wanted.schema());
-        boolean sameFormat =
-                snapshot.format() == wanted.formatOf(snapshot.file().file());
-        if (!dropsSchema && sameFormat && now.shared() == wanted.shared()) return;
+        boolean changesFormat =
+                snapshot.format() != wanted.formatOf(snapshot.file().file());
+        boolean changesPublic = now.shared() != wanted.shared();
+        boolean affectsRelease =
+                released && (dropsSchema || changesFormat || changesPublic || edit.changesServedType());
+        // Even a file without a release can hide another file from Nacos and Apollo clients.
+        boolean affectsLookup = edit.changesAlias() || (changesPublic && nameIsTaken);
+        if (!affectsRelease && !affectsLookup) return;
         snapshot.environment().requireNotFrozen(nowMillis);
         if (snapshot.environment().approvals() > 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "environment " + snapshot.file().environment()
                             + " requires approvals, so only its administrators may"
-                            + " replace the schema of a file, change its format or change whether the file is public");
+                            + " replace the schema of a file, change its format, change whether the file is public"
+                            + " or change its tags nacos.dataId and nacos.type");
     }
 
     private CompletableFuture<Void> requireAllowed(

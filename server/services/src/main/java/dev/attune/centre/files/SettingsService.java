@@ -159,12 +159,17 @@ public final class SettingsService {
     private CompletableFuture<List<Compare>> admit(Coordinate file, FileSettings wanted) {
         var pointers = reads.range(FileKeys.pointers(file.environment(), file.application()), ReadLevel.LINEARIZABLE);
         return FileSnapshot.read(reads, new FileSnapshot.SettingsCache(), file, ReadLevel.LINEARIZABLE)
-                .thenCombine(pointers, (snapshot, found) -> {
-                    boolean released = found.stream()
-                            .anyMatch(each ->
-                                    FileKeys.parse(each.key()).file().file().equals(file.file()));
-                    if (released) ReleaseGate.admitSettings(snapshot, wanted, audit.millis());
-                    return snapshot.unchanged();
+                .thenCompose(snapshot -> {
+                    CompletableFuture<Boolean> nameIsTaken = snapshot.settings().shared() == wanted.shared()
+                            ? CompletableFuture.completedFuture(false)
+                            : publicFiles.isNameTaken(file);
+                    return pointers.thenCombine(nameIsTaken, (found, taken) -> {
+                        boolean released = found.stream()
+                                .anyMatch(each ->
+                                        FileKeys.parse(each.key()).file().file().equals(file.file()));
+                        ReleaseGate.admitSettings(snapshot, wanted, released, taken, audit.millis());
+                        return snapshot.unchanged();
+                    });
                 });
     }
 

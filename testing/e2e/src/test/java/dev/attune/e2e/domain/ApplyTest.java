@@ -219,6 +219,24 @@ final class ApplyTest extends SharedNodeFixture {
     }
 
     @Test
+    void tagThatChangesWhatClientsGet_waitsForTheApproval() throws Exception {
+        InProcessCli author = node.as("tagger", "publisher");
+        write("tagged/a/default/g.yaml", "v: 1\n");
+        ok(author, "apply tagged tagged");
+        ok("settings env tagged --approvals 1");
+        write(
+                "tagged/attune.json",
+                """
+            {"files": [{"application": "a", "file": "g.yaml", "tags": ["nacos.dataId=g"]}]}""");
+
+        ok(author, "apply tagged tagged");
+        assertThat(ok("settings file tagged/a/g.yaml")).doesNotContain("nacos.dataId");
+        ok("change approve tagged " + changes("tagged", "REVIEW").get(0));
+        ok(author, "apply tagged tagged");
+        assertThat(ok("settings file tagged/a/g.yaml")).contains("nacos.dataId=g");
+    }
+
+    @Test
     void waitingChange_isFoundAgainAndWithdrawnWhenTheFolderChanges() throws Exception {
         InProcessCli author = node.as("author", "publisher");
         write("review/a/default/old.yaml", "a: 1\n");

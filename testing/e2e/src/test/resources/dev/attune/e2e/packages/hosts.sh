@@ -94,6 +94,7 @@ for step in /tmp/steps/*; do
     *Restore)
       touch /tmp/enough
       wait "$client"
+      attune secret new-key k1 > secret-keys
       [ "$(grep -c '^ready' /tmp/host1/root/var/log/attune.log)" = 2 ]
       ;;
   esac
@@ -101,5 +102,6 @@ for step in /tmp/steps/*; do
   source "$step" > /tmp/step.log 2>&1
   echo "${step#* }: $((SECONDS - begun)) s"
 done
+attune put prod/orders/db.properties --text 'password={secret}restored' > /dev/null
 if grep -A 200 -h event=stop-failed /tmp/host*/root/var/log/attune.log; then exit 1; fi
 echo "followed to its end"

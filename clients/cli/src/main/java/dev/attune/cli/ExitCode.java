@@ -16,7 +16,9 @@ public enum ExitCode {
     ABORTED(8, "the rollout was aborted; no instance used its releases"),
     ROLLED_BACK(9, "the rollout was rolled back; the earlier releases are in use"),
     DRIFT(ApplyCommand.DRIFT, "the environment differs from its source, or a change is waiting"),
-    INTERRUPTED(130, "stopped by Ctrl-C");
+    INTERRUPTED(130, "stopped by Ctrl-C"),
+    /** The launcher has the JVM kill itself with SIGKILL. */
+    OUT_OF_MEMORY(137, "out of memory, or killed; a change may have been made");
 
     private final int number;
     private final String meaning;

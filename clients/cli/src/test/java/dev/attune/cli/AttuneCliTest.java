@@ -342,7 +342,25 @@ final class AttuneCliTest {
 
         assertThat(run("", "import", "e/a", "conf")).isZero();
 
-        assertThat(seen).extracting(Seen::body).containsExactly("", "x: 1 # kept\n", "", "y=2\n");
+        assertThat(seen)
+                .filteredOn(each -> each.call().startsWith("PUT"))
+                .extracting(Seen::body)
+                .containsExactly("x: 1 # kept\n", "y=2\n");
+    }
+
+    @Test
+    void importThatFailsHalfway_reportsWhatWasReleased() throws IOException {
+        replace(exchange -> {
+            if (!exchange.getRequestMethod().equals("PUT")) reply(exchange, 404, "{\"code\":\"NOT_FOUND\"}");
+            else if (exchange.getRequestURI().getPath().endsWith("a.txt")) reply(exchange, 200, RELEASE);
+            else reply(exchange, 409, "{\"code\":\"CONFLICT\",\"detail\":\"locked\"}");
+        });
+        for (String name : List.of("a.txt", "b.txt", "c.txt")) Files.writeString(folder.resolve(name), "x");
+
+        assertThat(run("", "import", "e/a", ".")).isEqualTo(ExitCode.CONFLICT.number());
+
+        assertThat(out()).contains("e/a/a.txt").doesNotContain("b.txt");
+        assertThat(err()).contains("locked", "stopped at e/a/b.txt", "1 of 3");
     }
 
     @Test

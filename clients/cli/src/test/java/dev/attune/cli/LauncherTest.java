@@ -135,6 +135,28 @@ final class LauncherTest {
     }
 
     @Test
+    void cliThatRunsOutOfMemory_hasItsOwnExitCode() throws Exception {
+        // The JVM takes the first main class on its command line.
+        String options = "-cp " + System.getProperty("java.class.path") + " " + HeapFiller.class.getName();
+        ProcessResult result = launcher(folder, "list")
+                .environment("JAVA_HOME", System.getProperty("java.home"))
+                .environment(Map.of("ATTUNE_NO_CDS", "1", "ATTUNE_JAVA_OPTS", options))
+                .run();
+
+        assertThat(result.code()).as(result.text()).isEqualTo(137);
+        assertThat(result.text()).contains("OutOfMemoryError");
+        assertThat(result.out()).isEmpty();
+    }
+
+    static final class HeapFiller {
+        private HeapFiller() {}
+
+        public static void main(String[] arguments) {
+            System.out.println(new byte[1 << 30].length);
+        }
+    }
+
+    @Test
     void heap_isASizeOrAShareOfMemory() throws Exception {
         assertThat(startWithPath(pathWithJdk(), Map.of(), "server")).contains("-Xmx512m");
         assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", "50%"), "server"))

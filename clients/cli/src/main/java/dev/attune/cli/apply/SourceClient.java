@@ -70,7 +70,7 @@ public final class SourceClient {
                 .body();
     }
 
-    DryRunResponse dryRun(DryRunRequest request) {
+    public DryRunResponse dryRun(DryRunRequest request) {
         return client.call(ApiRequest.json("POST", path + "/dry-run", request), DryRunResponse.class)
                 .body();
     }

@@ -45,6 +45,32 @@ final class CommandInputTest extends SharedNodeFixture {
     }
 
     @Test
+    void importOfAFolder_releasesNothingUntilEveryFileIsValid() throws Exception {
+        put("whole/app/a.properties", "v=old");
+        put("whole/app/x.env", "A={secret}x");
+        write("whole/a.properties", "v=new");
+        write("whole/b.properties", "w=1");
+        write("whole/c.properties", "attune.import=b.properties");
+        write("whole/x.env", "A=y");
+        assertThat(exits(1, "import whole/app whole")).contains("x.env", "Nothing was released");
+
+        write("whole/x.env", "A={secret}y");
+        write("whole/z.json", "{");
+        assertThat(exits(2, "import whole/app whole")).contains("z.json", "Nothing was released");
+        assertThat(ok("get whole/app/a.properties")).contains("v=old");
+
+        write("whole/z.json", "{}");
+        ok("import whole/app whole");
+        assertThat(ok("get whole/app/a.properties")).contains("v=new");
+
+        put(
+                "whole/app/careful.policy",
+                "kind: RolloutPolicy\nmetadata: {name: careful, app: app}\nspec: {match: {keys: [w]}, stages: [1, 100%]}\n");
+        write("whole/b.properties", "w=2");
+        assertThat(exits(1, "import whole/app whole")).contains("rollout policy careful", "Nothing was released");
+    }
+
+    @Test
     void exportWithoutSettings_importsAlthoughAFileNeedsAPublicOne() throws Exception {
         write("plain/app/default/a.yaml", "attune.import: base/db.yaml\n");
         write("plain/base/default/db.yaml", "host: db.internal\n");

@@ -12,6 +12,7 @@ import dev.attune.harness.process.RunningProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,6 +76,44 @@ final class CommandLineIT {
                 directory.resolve("eval.sh"),
                 attune.runOrFail("env", "--env", "prod", "--app", "imports") + "printf '%s' \"$GREETING\"\n");
         assertThat(ProcessLauncher.of("sh", script.toString()).runOrFail()).isEqualTo("hello world");
+    }
+
+    @Test
+    void revokedToken_endsWatchesAndTheAgent_andIsReportedByExec() throws Exception {
+        attune.runOrFail("put", "prod/revoked/a.yaml", "--text", "v: 1");
+        attune.runOrFail("kv", "put", "revoked", "1");
+        JsonNode token = JSON.readTree(attune.runOrFail("token", "create", "revoked", "--role", "admin", "-o", "json"));
+        var user = new CliProcess(
+                directory,
+                Map.of(
+                        "ATTUNE_ENDPOINTS",
+                        cluster.endpoints().get(0),
+                        "ATTUNE_TOKEN",
+                        token.path("token").asText()));
+        try (RunningProcess watch = user.start("watch", "prod/revoked");
+                RunningProcess keys = user.start("kv", "watch", "revoked", "--from", "1");
+                RunningProcess agent = user.start("agent", "prod/revoked", "--dir", "revoked");
+                RunningProcess exec = user.start(
+                        "exec", "prod/revoked", "--settle", "0", "--", "sh", "-c", "echo up; exec sleep 600")) {
+            keys.awaitLine("put revoked", TIMEOUT);
+            exec.awaitLine("up", TIMEOUT);
+            // A refusal during startup ends exec. A restart shows that the startup is over.
+            attune.runOrFail("put", "prod/revoked/a.yaml", "--text", "v: 2");
+            exec.awaitLine("up", TIMEOUT);
+            await().atMost(TIMEOUT)
+                    .until(() -> watch.errors().contains("watching")
+                            && agent.errors().contains("managing"));
+
+            attune.runOrFail("token", "revoke", token.path("id").asText());
+
+            for (RunningProcess each : List.of(keys, agent, watch)) {
+                assertThat(each.awaitExit(TIMEOUT)).as(each.errors()).isEqualTo(6);
+                assertThat(each.errors()).contains("token");
+            }
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(exec.errors()).contains("token", "gets no updates"));
+            assertThat(exec.isAlive()).isTrue();
+        }
     }
 
     @Test

@@ -96,18 +96,33 @@ public final class ImportCommand implements Callable<Integer> {
                     context.terminal().print("# " + FileAddress.show(file) + "\n" + TextFile.shown(Bytes.wrap(text))));
             return 0;
         }
-        release(files);
+        var api = new FileApi(context.client());
+        release(api, prepare(api, files));
         return 0;
     }
 
-    private void release(Map<Coordinate, byte[]> files) {
-        var api = new FileApi(context.client());
+    /** Returns the contents to release. Several files are validated first, because each is released separately. */
+    private Map<Coordinate, byte[]> prepare(FileApi api, Map<Coordinate, byte[]> files) {
+        Map<Coordinate, byte[]> contents = new LinkedHashMap<>();
+        try {
+            files.forEach((file, text) -> contents.put(file, keepSecrets(api, file, text)));
+            if (files.size() > 1)
+                FolderImportValidator.validate(context.client(), contents).ifPresent(reason -> context.terminal()
+                        .say("warning: the files are not validated in advance: " + reason));
+        } catch (AttuneException e) {
+            if (files.size() == 1) throw e;
+            throw new AttuneException(e.code(), e.getMessage() + "\nNothing was released.", e);
+        }
+        return contents;
+    }
+
+    private void release(FileApi api, Map<Coordinate, byte[]> files) {
         ArrayNode releases = CliJson.array();
         var table = Table.of("FILE", "RELEASE", "REVISION");
         String why = message.isEmpty() ? "imported from " + source : message;
         try (var progress = context.terminal().progress("importing files", files.size())) {
             files.forEach((file, text) -> {
-                ApiResponse<PublishResponse> release = api.put(file, keepSecrets(api, file, text), why, null);
+                ApiResponse<PublishResponse> release = api.put(file, text, why, null);
                 releases.add(release.json());
                 table.row(
                         FileAddress.show(file),
@@ -115,8 +130,18 @@ public final class ImportCommand implements Callable<Integer> {
                         release.body().info().revision());
                 progress.at(releases.size());
             });
+        } catch (AttuneException e) {
+            if (files.size() == 1) throw e;
+            Coordinate failed = List.copyOf(files.keySet()).get(releases.size());
+            throw new AttuneException(
+                    e.code(),
+                    e.getMessage() + "\nThe import stopped at " + FileAddress.show(failed)
+                            + ". Files released before it: " + releases.size() + " of " + files.size() + ".",
+                    e);
+        } finally {
+            if (!releases.isEmpty())
+                context.answer(CliJson.object().set("releases", releases), () -> context.show(table));
         }
-        context.answer(CliJson.object().set("releases", releases), () -> context.show(table));
     }
 
     /** Marks the values of keys that are secret in the current release. */

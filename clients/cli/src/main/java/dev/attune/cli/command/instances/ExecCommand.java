@@ -16,8 +16,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -128,10 +131,25 @@ public final class ExecCommand implements Callable<Integer> {
                         .map(update -> "attune: running the last working configuration; the current one is rejected: "
                                 + update.reason())
                         .orElse("attune: no node answers; starting with the local copy of the configuration"));
-            int exitCode = agent.exitCode().get();
+            int exitCode = once ? agent.exitCode().get() : awaitExit(agent, config);
             // A program that succeeds may have started a daemon on purpose.
             if (exitCode == 0) program.release();
             return exitCode;
+        }
+    }
+
+    /** Returns the program's exit code. Until then, reports when the subscription fails. */
+    private int awaitExit(ProcessAgent agent, Config config) throws InterruptedException, ExecutionException {
+        boolean failed = false;
+        while (true) {
+            try {
+                return agent.exitCode().get(1, TimeUnit.SECONDS);
+            } catch (TimeoutException e) {
+                Optional<String> warning = config.failure()
+                        .map(failure -> "the program keeps running, but gets no updates: " + failure.getMessage());
+                if (warning.isPresent() && !failed) context.terminal().say("attune: " + warning.get());
+                failed = warning.isPresent();
+            }
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,7 +70,10 @@ public final class WatchCommand implements Callable<Integer> {
             context.terminal()
                     .say("watching " + subscription.environment + "/" + subscription.application + " after revision "
                             + config.revision());
-            left.await();
+            while (!left.await(1, TimeUnit.SECONDS))
+                config.failure().ifPresent(failure -> {
+                    throw failure;
+                });
         }
         return 0;
     }

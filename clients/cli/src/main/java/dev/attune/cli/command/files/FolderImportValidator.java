@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /** Validates a series of releases with a dry run on the server, in which each file sees the files before it. */
 final class FolderImportValidator {
-    /** The dry run is one request, of which the command holds several copies. */
-    private static final int MEBIBYTES_MAX = 16;
+    /** The dry run is one request of at most 8 MiB, with the contents in Base64. */
+    private static final int MEBIBYTES_MAX = 6;
 
     /** A dry run can fail with these codes although the releases would succeed, for example on a node of an earlier version. */
     private static final Set<ErrorCode> NO_DRY_RUN =

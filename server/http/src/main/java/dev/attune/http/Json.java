@@ -124,6 +124,14 @@ public final class Json {
         return new JsonSlices(MAPPER, value);
     }
 
+    /** Returns the size of a value as JSON, without holding the JSON in memory. */
+    public static long measure(Object value) {
+        long bytes = 0;
+        for (JsonSlices slices = writeInSlices(value); slices.hasNext(); )
+            bytes += slices.next().length();
+        return bytes;
+    }
+
     private static AttuneException malformed(JsonProcessingException e) {
         // The parser's own message quotes the input; only the place is told.
         var at = e.getLocation();

@@ -3,7 +3,9 @@ package dev.attune.config.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import com.networknt.schema.DefaultJsonMetaSchemaFactory;
 import com.networknt.schema.InputFormat;
+import com.networknt.schema.JsonMetaSchema;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaException;
 import com.networknt.schema.JsonSchemaFactory;
@@ -35,19 +37,27 @@ public final class FileSchema {
     private static final int TOLD_MAX = 10;
     private static final List<String> UNLISTED = List.of("additionalProperties", "unevaluatedProperties");
 
-    private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(
-            SpecVersion.VersionFlag.V202012,
-            builder -> builder.schemaLoaders(loaders -> loaders.add(DisallowSchemaLoader.getInstance())));
+    private static final JsonSchemaFactory FACTORY =
+            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012, builder -> builder.schemaLoaders(
+                            loaders -> loaders.add(DisallowSchemaLoader.getInstance()))
+                    .metaSchema(ViolationLimiter.limit(JsonMetaSchema.getV202012()))
+                    .metaSchemaFactory((iri, factory, config) -> ViolationLimiter.limit(
+                            DefaultJsonMetaSchemaFactory.getInstance().getMetaSchema(iri, factory, config))));
 
-    private static final JsonSchema META = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+    private static final JsonSchema META = JsonSchemaFactory.getInstance(
+                    SpecVersion.VersionFlag.V202012,
+                    builder -> builder.metaSchema(ViolationLimiter.limit(JsonMetaSchema.getV202012())))
             .getSchema(SchemaLocation.of(SchemaId.V202012), config(false));
 
     private final JsonSchema strict;
     private final JsonSchema loose;
+private final boolean usesUnevaluated;
 
     private FileSchema(JsonSchema strict, JsonSchema loose) {
         this.strict = strict;
         this.loose = loose;
+JsonNode source = strict.getSchemaNode();
+this.usesUnevaluated = source.findValue("unevaluatedProperties") != null || source.findValue("unevaluatedItems") != null;
     }
 
     /**
@@ -108,7 +118,8 @@ public final class FileSchema {
     public void checkImports(List<Document> layers, List<Document> tolerated) {
         if (layers.isEmpty() || !hasImports(layers.get(0))) return;
         Map<String, ValidationMessage> problems = findViolations(layers);
-        if (!problems.isEmpty())
+        // Dropped violations cannot be compared, so they are never tolerated.
+        if (!problems.isEmpty() && !problems.containsValue(ViolationLimiter.DROPPED))
             problems.keySet().removeAll(findViolations(tolerated).keySet());
         if (!problems.isEmpty())
             throw invalid(
@@ -141,7 +152,8 @@ public final class FileSchema {
 
     private Set<ValidationMessage> validate(JsonNode tree, boolean untyped) {
         try {
-            return new LinkedHashSet<>((untyped ? loose : strict).validate(tree));
+            JsonSchema schema = untyped ? loose : strict;
+return new LinkedHashSet<>(schema.validate(new BoundedValidationContext(schema, usesUnevaluated), tree));
         } catch (JsonSchemaException e) {
             throw new InvalidDocumentException(0, 0, "schema: " + firstLine(String.valueOf(e.getMessage())));
         } catch (StackOverflowError e) {

@@ -7,6 +7,9 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.model.Bytes;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +40,33 @@ final class FileSchemaTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"https://json-schema.org/draft/2020-12/schema", "http://json-schema.org/draft-07/schema#"})
+    void manyViolations_areTruncatedWithoutChangingTheVerdict(String dialect) {
+        String choices =
+                IntStream.range(0, 200).mapToObj(i -> "{\"const\": " + i + "}").collect(Collectors.joining(","));
+        FileSchema schema = schema("{\"$schema\": \"" + dialect
+                + "\", \"properties\": {\"l\": {\"items\": {\"oneOf\": [" + choices + "]}}}}");
+        BiConsumer<String, String> check = (most, last) ->
+                schema.check(Document.read("a.json", Bytes.utf8("{\"l\": [" + most.repeat(400) + last + "]}")));
+
+        assertThatThrownBy(() -> check.accept("-1,", "-1"))
+                .hasMessageContainingAll("/l/0", "too many violations to list");
+        assertThatThrownBy(() -> check.accept("199,", "-1"))
+                .hasMessageContaining("/l/400")
+                .hasMessageNotContaining("too many");
+        assertThatCode(() -> check.accept("199,", "0")).doesNotThrowAnyException();
+    }
+
     @Test
+void unevaluatedProperties_ignoreAlternativesThatDidNotMatch() {
+FileSchema schema = schema("{\"anyOf\": [{\"properties\": {\"a\": {\"const\": 1}}}, {}], \"unevaluatedProperties\": false}");
+
+assertThatCode(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: 1")))).doesNotThrowAnyException();
+assertThatThrownBy(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: 2")))).hasMessageContaining("'a'");
+}
+
+@Test
     void missingAndMalformed_areNamedTogether() {
         assertThatThrownBy(() ->
                         schema(SCHEMA).check(Document.read("a.yaml", Bytes.utf8("pool: {size: many, name: Main}"))))

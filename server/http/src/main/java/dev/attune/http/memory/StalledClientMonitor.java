@@ -1,6 +1,7 @@
 package dev.attune.http.memory;
 
 import io.netty.channel.Channel;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -66,6 +67,9 @@ public final class StalledClientMonitor {
     }
 
     private void check() {
+        // The kernel reports a socket as writable only after megabytes have left it. An attempt to write sees slower
+        // progress too.
+        if (channel.unsafe() instanceof AbstractNioChannel.NioUnsafe socket) socket.forceFlush();
         long queued = queuedBytes.getAsLong();
         if (queued > MemoryShare.SMALL_BYTES
                 && channel.isOpen()

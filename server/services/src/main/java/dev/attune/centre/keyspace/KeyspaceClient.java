@@ -72,14 +72,42 @@ public final class KeyspaceClient {
      * Not at one revision.
      */
     public CompletableFuture<Void> each(KeyRange range, int limit, ReadLevel level, Consumer<KeyValue> take) {
-        Operation.Range piece = Operation.Range.of(range).withLimit(Math.min(limit, LARGE_VALUES));
-        return found(piece, level).thenCompose(read -> {
-            read.keyValues.forEach(take);
-            if (limit <= LARGE_VALUES || read.keyValues.size() < LARGE_VALUES)
-                return CompletableFuture.completedFuture(null);
-            Bytes next = read.keyValues.get(LARGE_VALUES - 1).key().concat(Bytes.wrap(new byte[1]));
-            return each(new KeyRange(next, range.end()), limit - LARGE_VALUES, ReadLevel.atLeast(read.revision), take);
-        });
+        return new PagedRead(range, limit, level, take).readRest();
+    }
+
+    /** The position of {@link #each}. Used by one thread at a time. */
+    private final class PagedRead {
+        private final Consumer<KeyValue> take;
+        private KeyRange range;
+        private int remaining;
+        private ReadLevel level;
+
+        PagedRead(KeyRange range, int limit, ReadLevel level, Consumer<KeyValue> take) {
+            this.range = range;
+            this.remaining = limit;
+            this.level = level;
+            this.take = take;
+        }
+
+        // A loop, because recursion would keep every page on the stack when reads complete at once.
+        CompletableFuture<Void> readRest() {
+            while (remaining > 0) {
+                CompletableFuture<Void> page = found(
+                                Operation.Range.of(range).withLimit(Math.min(remaining, LARGE_VALUES)), level)
+                        .thenAccept(this::advance);
+                if (!page.isDone() || page.isCompletedExceptionally()) return page.thenCompose(done -> readRest());
+            }
+            return CompletableFuture.completedFuture(null);
+        }
+
+        private void advance(Found page) {
+            page.keyValues.forEach(take);
+            remaining = page.keyValues.size() < LARGE_VALUES ? 0 : remaining - LARGE_VALUES;
+            if (remaining == 0) return;
+            range = new KeyRange(
+                    page.keyValues.get(LARGE_VALUES - 1).key().concat(Bytes.wrap(new byte[1])), range.end());
+            level = ReadLevel.atLeast(page.revision);
+        }
     }
 
     /**

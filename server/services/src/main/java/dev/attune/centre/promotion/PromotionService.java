@@ -18,6 +18,8 @@ import dev.attune.config.change.Change;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyPatterns;
 import dev.attune.config.release.Draft;
+import dev.attune.http.Json;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -35,7 +37,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Compares two environments and promotes their differences as one change request. Thread-safe; never blocks. */
 public final class PromotionService {
     private static final int PATTERNS_MAX = 1000;
-    private static final int RESPONSE_CHARACTERS_MAX = 8 << 20;
+    private static final long RESPONSE_CHARACTERS_MAX =
+            Math.min(8 << 20, MemoryBudget.ofHeap().readBytesMax());
     private static final Draft CHECK = new Draft("check", "", 0, Draft.ANY_BASE);
 
     private final FilePairReader reader;
@@ -70,7 +73,7 @@ public final class PromotionService {
     }
 
     private static <T extends Record> T countSize(T entry, AtomicLong size) {
-        if (size.addAndGet(entry.toString().length()) > RESPONSE_CHARACTERS_MAX)
+        if (size.addAndGet(Json.measure(entry)) > RESPONSE_CHARACTERS_MAX)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
                     "differences: more than " + RESPONSE_CHARACTERS_MAX

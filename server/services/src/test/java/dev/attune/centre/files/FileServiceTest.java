@@ -1,5 +1,9 @@
 package dev.attune.centre.files;
 
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.KeyRange;
+import java.util.stream.IntStream;
+import dev.attune.centre.keyspace.KeyspaceClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -47,6 +51,18 @@ final class FileServiceTest {
     }
 
     @Test
+void longHistory_isReadWithoutKeepingEarlierPagesOnTheStack() {
+KeyspaceClient reads = new KeyspaceClient(keyspace);
+List<Operation> puts = IntStream.range(0, 41).<Operation>mapToObj(i -> Operation.Put.of(Bytes.utf8("k" + i), Bytes.EMPTY)).toList();
+reads.run(new Operation.Txn(List.of(), puts, List.of())).join();
+List<Integer> depths = new ArrayList<>();
+
+reads.each(KeyRange.prefix(Bytes.utf8("k")), 38, ReadLevel.STALE, each -> depths.add(Thread.currentThread().getStackTrace().length)).join();
+
+assertThat(depths).hasSize(38).containsOnly(depths.get(0));
+}
+
+@Test
     void publishedText_isReadBackByteForByteWithItsRelease() {
         Bytes text = Bytes.utf8("a: 1 # kept\r\n");
 

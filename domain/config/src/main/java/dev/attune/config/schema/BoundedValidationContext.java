@@ -1,0 +1,38 @@
+package dev.attune.config.schema;
+
+import com.networknt.schema.SchemaLocation;
+import dev.attune.config.format.InvalidDocumentException;
+import com.networknt.schema.result.JsonNodeResults;
+import com.networknt.schema.JsonSchema;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.JsonNodePath;
+/**
+ * The state of one validation. The library records every subschema that did not match, even in a valid file. Only the keywords
+ * {@code unevaluatedProperties} and {@code unevaluatedItems} need these records, so other schemas retain none. Not thread-safe.
+ */
+final class BoundedValidationContext extends ExecutionContext {
+    private static final int MISMATCHES_MAX = 500_000;
+
+    private final JsonNodeResults mismatches;
+
+    BoundedValidationContext(JsonSchema schema, boolean usesUnevaluated) {
+        super(schema.createExecutionContext().getExecutionConfig());
+        mismatches = new JsonNodeResults() {
+            private int count;
+
+            @Override
+            public void setResult(JsonNodePath value, SchemaLocation subschema, JsonNodePath path, boolean valid) {
+                if (!usesUnevaluated) return;
+                if (++count > MISMATCHES_MAX)
+                    throw new InvalidDocumentException(0, 0, "schema: more than " + MISMATCHES_MAX
+                            + " alternatives do not match (expected: fewer, or no unevaluatedProperties and unevaluatedItems)");
+                super.setResult(value, subschema, path, valid);
+            }
+        };
+    }
+
+    @Override
+    public JsonNodeResults getResults() {
+        return mismatches;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.attune.config.schema;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.AbstractKeyword;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.JsonMetaSchema;
+import com.networknt.schema.JsonNodePath;
+import com.networknt.schema.JsonSchema;
+import com.networknt.schema.JsonValidator;
+import com.networknt.schema.Keyword;
+import com.networknt.schema.PathType;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.ValidationContext;
+import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Vocabularies;
+import com.networknt.schema.Vocabulary;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Limits the violations that a schema keyword retains. The library collects all of them, and 200 alternatives for each of 20,000 list
+ * elements make four million. A truncated result is never empty, so the limit does not change whether a file is valid.
+ */
+record ViolationLimiter(JsonValidator target) implements JsonValidator {
+    /** Stands for the violations that were dropped. */
+    static final ValidationMessage DROPPED = ValidationMessage.builder()
+            .type("dropped")
+            .instanceLocation(new JsonNodePath(PathType.JSON_POINTER))
+            .messageSupplier(() -> "too many violations to list")
+            .build();
+
+    // One for each key of the largest file.
+    private static final int RETAINED_MAX = 50_000;
+    private static final int EXAMPLES = 9;
+    private static final String RETAINED = "attune.retainedViolations";
+    // The keywords that can report several violations.
+    private static final Set<String> LIMITED = Set.of(
+            "allOf",
+            "anyOf",
+            "oneOf",
+            "if",
+            "items",
+            "prefixItems",
+            "properties",
+            "patternProperties",
+            "additionalProperties",
+            "propertyNames",
+            "required",
+            "dependentRequired",
+            "dependentSchemas",
+            "dependencies");
+
+    /** Returns the same dialect with limited keywords. */
+    static JsonMetaSchema limit(JsonMetaSchema dialect) {
+        return JsonMetaSchema.builder(dialect)
+                .keywords(all -> all.replaceAll((name, keyword) -> limit(keyword)))
+                .vocabularyFactory(iri -> new Vocabulary(
+                        iri,
+                        Vocabularies.getVocabulary(iri).getKeywords().stream()
+                                .map(ViolationLimiter::limit)
+                                .toArray(Keyword[]::new)))
+                .build();
+    }
+
+    private static Keyword limit(Keyword keyword) {
+        if (!LIMITED.contains(keyword.getValue())) return keyword;
+        return new AbstractKeyword(keyword.getValue()) {
+            @Override
+            public JsonValidator newValidator(
+                    SchemaLocation location,
+                    JsonNodePath path,
+                    JsonNode node,
+                    JsonSchema parent,
+                    ValidationContext context)
+                    throws Exception {
+                return new ViolationLimiter(keyword.newValidator(location, path, node, parent, context));
+            }
+        };
+    }
+
+    @Override
+    public Set<ValidationMessage> validate(
+            ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
+        Map<String, Object> state = context.getCollectorContext().getCollectorMap();
+        int earlier = (Integer) state.getOrDefault(RETAINED, 0);
+        Set<ValidationMessage> found = target.validate(context, node, root, location);
+        if (!found.isEmpty() && earlier + found.size() > RETAINED_MAX)
+            found = truncate(found, earlier < RETAINED_MAX ? EXAMPLES : 0);
+        state.put(RETAINED, earlier + found.size());
+        return found;
+    }
+
+    private static Set<ValidationMessage> truncate(Set<ValidationMessage> found, int examples) {
+        if (examples == 0) return Set.of(DROPPED);
+        Set<ValidationMessage> retained =
+                new LinkedHashSet<>(found.stream().limit(examples).toList());
+        retained.add(DROPPED);
+        return retained;
+    }
+
+    @Override
+    public void preloadJsonSchema() {
+        target.preloadJsonSchema();
+    }
+
+    @Override
+    public SchemaLocation getSchemaLocation() {
+        return target.getSchemaLocation();
+    }
+
+    @Override
+    public JsonNodePath getEvaluationPath() {
+        return target.getEvaluationPath();
+    }
+
+    @Override
+    public String getKeyword() {
+        return target.getKeyword();
+    }
+}

@@ -33,7 +33,10 @@ public final class Document {
             case PROPERTIES -> {
                 List<Part> read = PropertiesDocument.parts(text);
                 parts = read;
-                structure = () -> Trees.all(read, i -> Trees.nested(read.get(i).keys()));
+                structure = () -> {
+                    TreeBudget budget = new TreeBudget();
+                    return Trees.all(read, i -> Trees.nested(read.get(i).keys(), budget));
+                };
             }
             case YAML -> {
                 List<YamlDocument.Root> roots = YamlDocument.read(text);
@@ -217,12 +220,13 @@ public final class Document {
                 .map(Document::trees)
                 .toList();
         List<JsonNode> merged = new ArrayList<>();
+        TreeBudget budget = new TreeBudget();
         for (String reader :
                 all.stream().flatMap(each -> each.keySet().stream()).distinct().toList()) {
             JsonNode tree = null;
             for (Map<String, JsonNode> layer : all) {
                 JsonNode lower = layer.getOrDefault(reader, layer.getOrDefault(Trees.WITHOUT_PROFILES, layer.get("")));
-                if (lower != null) tree = tree == null ? lower : Trees.laid(lower.deepCopy(), tree);
+                if (lower != null) tree = tree == null ? lower : Trees.laid(budget.copy(lower), tree);
             }
             merged.add(Objects.requireNonNull(tree));
         }

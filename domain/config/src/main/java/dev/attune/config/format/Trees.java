@@ -26,6 +26,9 @@ final class Trees {
 
     static JsonNode json(String text) {
         try {
+            new TreeBudget()
+                    .countContainers(
+                            text.chars().filter(c -> c == '{' || c == '[').count());
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
             throw new InvalidDocumentException(0, 0, JsonDocument.firstLine(e.getOriginalMessage()));
@@ -58,13 +61,14 @@ final class Trees {
         if (parts.size() == 1) return Map.of("", tree.apply(0));
         Map<String, JsonNode> all = new LinkedHashMap<>();
         JsonNode base = NODES.objectNode();
+        TreeBudget budget = new TreeBudget();
         for (int i = 0; i < parts.size(); i++) if (parts.get(i).isForAll()) base = laid(base, tree.apply(i));
         if (parts.stream().anyMatch(Part::isForAll)) all.put(WITHOUT_PROFILES, base);
         for (int i = 0; i < parts.size(); i++) {
             if (parts.get(i).isForAll()) continue;
             String who = "for " + parts.get(i).profiles();
             JsonNode below = all.getOrDefault(who, base);
-            all.put(who, laid(below.deepCopy(), tree.apply(i)));
+            all.put(who, laid(budget.copy(below), tree.apply(i)));
         }
         return all;
     }
@@ -82,7 +86,7 @@ final class Trees {
      * Keys as nested objects and lists; a key that is both a value and above others stays beside them, unsplit. Only
      * elements from 0 on without a gap are a list.
      */
-    static JsonNode nested(Map<String, String> keys) {
+    static JsonNode nested(Map<String, String> keys, TreeBudget budget) {
         ObjectNode root = NODES.objectNode();
         keys.forEach((key, value) -> {
             ObjectNode at = root;
@@ -92,6 +96,7 @@ final class Trees {
             for (; depth < last; depth++) {
                 JsonNode below = at.get(names.get(depth));
                 if (below != null && !below.isObject()) break;
+                if (below == null) budget.countContainers(1);
                 at = below instanceof ObjectNode object ? object : at.putObject(names.get(depth));
             }
             String rest = KeyPath.join(names.subList(depth, names.size()));
@@ -104,6 +109,8 @@ final class Trees {
         if (!(node instanceof ObjectNode object)) return node;
         Map<String, JsonNode> below = new LinkedHashMap<>();
         object.properties().forEach(each -> below.put(each.getKey(), lists(each.getValue())));
+        // Frees the old tree while the new one grows.
+        object.removeAll();
         ArrayNode list = NODES.arrayNode();
         for (JsonNode each = below.get("[0]"); each != null; each = below.get("[" + list.size() + "]")) list.add(each);
         if (!list.isEmpty() && list.size() == below.size()) return list;

@@ -1,11 +1,12 @@
 package dev.attune.config.schema;
 
-import com.networknt.schema.SchemaLocation;
-import dev.attune.config.format.InvalidDocumentException;
-import com.networknt.schema.result.JsonNodeResults;
-import com.networknt.schema.JsonSchema;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.JsonNodePath;
+import com.networknt.schema.JsonSchema;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.result.JsonNodeResults;
+import dev.attune.config.format.InvalidDocumentException;
+
 /**
  * The state of one validation. The library records every subschema that did not match, even in a valid file. Only the keywords
  * {@code unevaluatedProperties} and {@code unevaluatedItems} need these records, so other schemas retain none. Not thread-safe.
@@ -24,8 +25,11 @@ final class BoundedValidationContext extends ExecutionContext {
             public void setResult(JsonNodePath value, SchemaLocation subschema, JsonNodePath path, boolean valid) {
                 if (!usesUnevaluated) return;
                 if (++count > MISMATCHES_MAX)
-                    throw new InvalidDocumentException(0, 0, "schema: more than " + MISMATCHES_MAX
-                            + " alternatives do not match (expected: fewer, or no unevaluatedProperties and unevaluatedItems)");
+                    throw new InvalidDocumentException(
+                            0,
+                            0,
+                            "schema: more than " + MISMATCHES_MAX
+                                    + " alternatives do not match (expected: fewer, or no unevaluatedProperties and unevaluatedItems)");
                 super.setResult(value, subschema, path, valid);
             }
         };

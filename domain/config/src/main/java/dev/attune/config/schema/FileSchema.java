@@ -51,13 +51,14 @@ public final class FileSchema {
 
     private final JsonSchema strict;
     private final JsonSchema loose;
-private final boolean usesUnevaluated;
+    private final boolean usesUnevaluated;
 
     private FileSchema(JsonSchema strict, JsonSchema loose) {
         this.strict = strict;
         this.loose = loose;
-JsonNode source = strict.getSchemaNode();
-this.usesUnevaluated = source.findValue("unevaluatedProperties") != null || source.findValue("unevaluatedItems") != null;
+        JsonNode source = strict.getSchemaNode();
+        this.usesUnevaluated =
+                source.findValue("unevaluatedProperties") != null || source.findValue("unevaluatedItems") != null;
     }
 
     /**
@@ -77,13 +78,14 @@ this.usesUnevaluated = source.findValue("unevaluatedProperties") != null || sour
      */
     public static FileSchema of(Document document) {
         try {
+            SchemaBudget.reset();
+            JsonNode node = document.tree();
             Set<ValidationMessage> problems = META.validate(document.text(), InputFormat.JSON);
             if (!problems.isEmpty()) throw invalid("schema", problems);
-            JsonNode node = document.tree();
             JsonSchema strict = FACTORY.getSchema(node, config(false));
             JsonSchema loose = FACTORY.getSchema(node, config(true));
             strict.initializeValidators();
-            loose.initializeValidators();
+
             return new FileSchema(strict, loose);
         } catch (JsonSchemaException | PatternSyntaxException | IllegalArgumentException e) {
             throw new InvalidDocumentException(0, 0, "schema: " + firstLine(String.valueOf(e.getMessage())));
@@ -152,8 +154,9 @@ this.usesUnevaluated = source.findValue("unevaluatedProperties") != null || sour
 
     private Set<ValidationMessage> validate(JsonNode tree, boolean untyped) {
         try {
+            SchemaBudget.reset();
             JsonSchema schema = untyped ? loose : strict;
-return new LinkedHashSet<>(schema.validate(new BoundedValidationContext(schema, usesUnevaluated), tree));
+            return new LinkedHashSet<>(schema.validate(new BoundedValidationContext(schema, usesUnevaluated), tree));
         } catch (JsonSchemaException e) {
             throw new InvalidDocumentException(0, 0, "schema: " + firstLine(String.valueOf(e.getMessage())));
         } catch (StackOverflowError e) {
@@ -167,7 +170,9 @@ return new LinkedHashSet<>(schema.validate(new BoundedValidationContext(schema, 
                 .pathType(PathType.JSON_POINTER)
                 .formatAssertionsEnabled(true)
                 .typeLoose(typeLoose)
+                .preloadJsonSchema(false)
                 .regularExpressionFactory(regex -> {
+                    SchemaBudget.countPattern(regex);
                     Pattern pattern = Pattern.compile(regex);
                     return value -> pattern.matcher(value).find();
                 })

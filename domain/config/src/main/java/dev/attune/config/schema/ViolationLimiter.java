@@ -51,7 +51,7 @@ record ViolationLimiter(JsonValidator target) implements JsonValidator {
             "dependentSchemas",
             "dependencies");
 
-    /** Returns the same dialect with limited keywords. */
+    /** Returns the same dialect with keywords that limit their violations and count towards the {@link SchemaBudget}. */
     static JsonMetaSchema limit(JsonMetaSchema dialect) {
         return JsonMetaSchema.builder(dialect)
                 .keywords(all -> all.replaceAll((name, keyword) -> limit(keyword)))
@@ -64,7 +64,8 @@ record ViolationLimiter(JsonValidator target) implements JsonValidator {
     }
 
     private static Keyword limit(Keyword keyword) {
-        if (!LIMITED.contains(keyword.getValue())) return keyword;
+        // The library permits no replacement of this keyword.
+        if (keyword.getValue().equals("format")) return keyword;
         return new AbstractKeyword(keyword.getValue()) {
             @Override
             public JsonValidator newValidator(
@@ -74,7 +75,9 @@ record ViolationLimiter(JsonValidator target) implements JsonValidator {
                     JsonSchema parent,
                     ValidationContext context)
                     throws Exception {
-                return new ViolationLimiter(keyword.newValidator(location, path, node, parent, context));
+                SchemaBudget.countKeyword(node);
+                JsonValidator validator = keyword.newValidator(location, path, node, parent, context);
+                return LIMITED.contains(getValue()) ? new ViolationLimiter(validator) : validator;
             }
         };
     }

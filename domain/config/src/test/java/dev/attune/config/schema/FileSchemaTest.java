@@ -7,6 +7,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.model.Bytes;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -59,14 +60,47 @@ final class FileSchemaTest {
     }
 
     @Test
-void unevaluatedProperties_ignoreAlternativesThatDidNotMatch() {
-FileSchema schema = schema("{\"anyOf\": [{\"properties\": {\"a\": {\"const\": 1}}}, {}], \"unevaluatedProperties\": false}");
+    void unevaluatedProperties_ignoreAlternativesThatDidNotMatch() {
+        FileSchema schema = schema(
+                "{\"anyOf\": [{\"properties\": {\"a\": {\"const\": 1}}}, {}], \"unevaluatedProperties\": false}");
 
-assertThatCode(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: 1")))).doesNotThrowAnyException();
-assertThatThrownBy(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: 2")))).hasMessageContaining("'a'");
-}
+        assertThatCode(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: 1"))))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: 2"))))
+                .hasMessageContaining("'a'");
+    }
 
-@Test
+    @Test
+    void schemaThatExpandsBeyondTheHeap_isRefused() {
+        assertThatThrownBy(() -> schema("{\"pattern\": \"((a{1000}){1000}){1000}\"}"))
+                .isInstanceOf(InvalidDocumentException.class);
+
+        String levels = IntStream.range(0, 30)
+                .mapToObj(i -> String.format(
+                        Locale.ROOT,
+                        "\"t%d\": {\"properties\": {\"a\": {\"$ref\": \"#/$defs/t%2$d\"}, \"b\": {\"$ref\": \"#/$defs/t%2$d\"}}},",
+                        i,
+                        i + 1))
+                .collect(Collectors.joining());
+        assertThatThrownBy(() -> schema("{\"$ref\": \"#/$defs/t0\", \"$defs\": {" + levels + "\"t30\": {\"examples\": ["
+                        + "0,".repeat(2_000) + "0]}}}"))
+                .hasMessageContaining("ATTUNE_HEAP");
+    }
+
+    @Test
+    void profilesThatMultiplyBeyondTheHeap_areRefused() {
+        String profiles = IntStream.range(0, 250)
+                .mapToObj(i -> "#---\nspring.config.activate.on-profile=p" + i + "\n")
+                .collect(Collectors.joining());
+        String keys = IntStream.range(0, 1_000)
+                .mapToObj(i -> "k" + i + ".a".repeat(50) + "=1\n")
+                .collect(Collectors.joining());
+
+        assertThatThrownBy(() -> schema("{}").check(Document.read("a.properties", Bytes.utf8(keys + profiles))))
+                .hasMessageContaining("fewer profiles");
+    }
+
+    @Test
     void missingAndMalformed_areNamedTogether() {
         assertThatThrownBy(() ->
                         schema(SCHEMA).check(Document.read("a.yaml", Bytes.utf8("pool: {size: many, name: Main}"))))

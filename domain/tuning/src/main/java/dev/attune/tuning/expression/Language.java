@@ -1,5 +1,6 @@
 package dev.attune.tuning.expression;
 
+import dev.attune.model.text.RegexSize;
 import dev.attune.tuning.signal.Reading;
 import dev.attune.tuning.signal.Selector;
 import dev.cel.common.CelAbstractSyntaxTree;
@@ -8,6 +9,8 @@ import dev.cel.common.CelIssue;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.CelValidationException;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.navigation.CelNavigableAst;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.OpaqueType;
 import dev.cel.common.types.SimpleType;
@@ -77,6 +80,11 @@ public final class Language {
         try {
             CelAbstractSyntaxTree tree =
                     compiler.build().compile(rewriting.cel()).getAst();
+            if (CelNavigableAst.fromAst(tree).getRoot().allNodes().anyMatch(node -> hasUnboundedPattern(node.expr())))
+                throw new ExpressionException(
+                        text,
+                        0,
+                        "matches: the pattern is computed or too large (expected: a string literal with few repetitions)");
             return new Expression(text, rewriting, runtime.createProgram(tree));
         } catch (CelValidationException e) {
             CelIssue issue = e.getErrors().get(0);
@@ -87,6 +95,14 @@ public final class Language {
         } catch (CelEvaluationException e) {
             throw new ExpressionException(text, 0, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static boolean hasUnboundedPattern(CelExpr node) {
+        if (node.getKind() != CelExpr.ExprKind.Kind.CALL
+                || !node.call().function().equals("matches")) return false;
+        CelExpr pattern = node.call().args().get(node.call().args().size() - 1);
+        return pattern.getKind() != CelExpr.ExprKind.Kind.CONSTANT
+                || RegexSize.estimate(pattern.constant().stringValue()) > Selector.PATTERN_SIZE_MAX;
     }
 
     /** The checker's words about the original text. */

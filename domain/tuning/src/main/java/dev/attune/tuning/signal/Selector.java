@@ -2,6 +2,7 @@ package dev.attune.tuning.signal;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.attune.model.text.RegexSize;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +17,9 @@ import java.util.List;
 public record Selector(String metric, List<Matcher> matchers) {
     /** How long a selector's text may be. */
     public static final int LENGTH_MAX = 512;
+
+    /** The largest {@linkplain RegexSize size} of a regular expression. */
+    public static final int PATTERN_SIZE_MAX = 5_000;
 
     private static final int MATCHERS_MAX = 16;
 
@@ -152,6 +156,11 @@ public record Selector(String metric, List<Matcher> matchers) {
             int valueAt = at;
             String value = quoted();
             boolean pattern = operator == Operator.MATCHES || operator == Operator.MATCHES_NOT;
+            if (pattern && RegexSize.estimate(value) > PATTERN_SIZE_MAX)
+                throw new SyntaxException(
+                        valueAt,
+                        "pattern: too many repetitions (expected: at most " + PATTERN_SIZE_MAX
+                                + " elements after expansion)");
             try {
                 return new Matcher(label, operator, value, Pattern.compile(pattern ? value : ""));
             } catch (PatternSyntaxException e) {

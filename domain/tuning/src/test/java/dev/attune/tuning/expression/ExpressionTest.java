@@ -65,6 +65,14 @@ class ExpressionTest {
     }
 
     @Test
+    void patternWithNestedRepetitions_isRefused() {
+        assertThat(catchThrowableOfType(
+                        ExpressionException.class,
+                        () -> LANGUAGE.compile("matches(\"a\", \"((a{1000}){1000}){100}\")", Result.CONDITION)))
+                .hasMessageContaining("too large");
+    }
+
+    @Test
     void selectorsAndDurations_standForThemselves() {
         assertThat(number("rate(http_total{code=\"500\"}, 1m)")).isEqualTo(2);
         assertThat(number("max(heap_used{}, 30s) / max(heap_max, 30s)")).isEqualTo(0.75);

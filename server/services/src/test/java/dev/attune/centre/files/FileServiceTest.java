@@ -1,14 +1,12 @@
 package dev.attune.centre.files;
 
-import dev.attune.model.kv.Operation;
-import dev.attune.model.kv.KeyRange;
-import java.util.stream.IntStream;
-import dev.attune.centre.keyspace.KeyspaceClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.attune.access.Principal;
 import dev.attune.centre.auth.Callers;
+import dev.attune.centre.keyspace.Keyspace;
+import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.LaggingKeyspace;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.StoreKeyspace;
@@ -21,6 +19,9 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
+import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -32,6 +33,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -51,18 +53,30 @@ final class FileServiceTest {
     }
 
     @Test
-void longHistory_isReadWithoutKeepingEarlierPagesOnTheStack() {
-KeyspaceClient reads = new KeyspaceClient(keyspace);
-List<Operation> puts = IntStream.range(0, 41).<Operation>mapToObj(i -> Operation.Put.of(Bytes.utf8("k" + i), Bytes.EMPTY)).toList();
-reads.run(new Operation.Txn(List.of(), puts, List.of())).join();
-List<Integer> depths = new ArrayList<>();
+    void longHistory_isReadWithoutKeepingEarlierPagesOnTheStack() {
+        KeyspaceClient reads = new KeyspaceClient((Keyspace) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Keyspace.class},
+                // On a node, a stale read completes at once.
+                (proxy, method, arguments) -> CompletableFuture.completedFuture(
+                        ((CompletableFuture<?>) method.invoke(keyspace, arguments)).join())));
+        List<Operation> puts = IntStream.range(0, 41)
+                .<Operation>mapToObj(i -> Operation.Put.of(Bytes.utf8("k" + i), Bytes.EMPTY))
+                .toList();
+        reads.run(new Operation.Txn(List.of(), puts, List.of())).join();
+        List<Integer> depths = new ArrayList<>();
 
-reads.each(KeyRange.prefix(Bytes.utf8("k")), 38, ReadLevel.STALE, each -> depths.add(Thread.currentThread().getStackTrace().length)).join();
+        reads.each(
+                        KeyRange.prefix(Bytes.utf8("k")),
+                        38,
+                        ReadLevel.STALE,
+                        each -> depths.add(Thread.currentThread().getStackTrace().length))
+                .join();
 
-assertThat(depths).hasSize(38).containsOnly(depths.get(0));
-}
+        assertThat(depths).hasSize(38).containsOnly(depths.get(0));
+    }
 
-@Test
+    @Test
     void publishedText_isReadBackByteForByteWithItsRelease() {
         Bytes text = Bytes.utf8("a: 1 # kept\r\n");
 

@@ -1,0 +1,43 @@
+package dev.attune.tuning.signal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import dev.attune.model.text.RegexSize;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+final class RegexSizeTest {
+    @Test
+    void estimate_isAtLeastHalfOfTheCompiledSize() {
+        String[] parts =
+                "a . ( ( ) ) ) (?: (?i) | * ? {9} {9} {2,12} {7,} [ ] [)] []] [[:alpha:])] ^ \\) \\( \\Q \\E \\x{41}"
+                        .split(" ", -1);
+        Random random = new Random(1);
+        int valid = 0;
+        for (int i = 0; i < 50_000; i++) {
+            String pattern = random.ints(1 + random.nextInt(12), 0, parts.length)
+                    .mapToObj(n -> parts[n])
+                    .collect(Collectors.joining());
+            long estimate = RegexSize.estimate(pattern);
+            try {
+                assertThat((long) Pattern.compile(pattern).programSize())
+                        .as(pattern)
+                        .isLessThanOrEqualTo(2 * estimate + 4);
+                valid++;
+            } catch (PatternSyntaxException expected) {
+                // Most random patterns are invalid.
+            }
+        }
+        assertThat(valid).isGreaterThan(5_000);
+    }
+
+    @Test
+    void selectorWithNestedRepetitions_isRefused() {
+        assertThatThrownBy(() -> Selector.parse("m{uri=~\"((a{1000}){1000}){100}\"}"))
+                .hasMessageContaining("too many repetitions");
+    }
+}

@@ -5,8 +5,6 @@ import static dev.attune.spring.Started.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.attune.client.config.Config;
-import dev.attune.model.config.KeyStatus;
 import dev.attune.spring.autoconfigure.AttuneAutoConfiguration;
 import dev.attune.spring.live.Live;
 import dev.attune.testkit.TestServer;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -219,19 +216,11 @@ class NextStartAcrossBeansTest {
     private static String vote(ConfigurableApplicationContext voter, String text) throws InterruptedException {
         release(server, voter, "reset: " + releases++);
         EFFECTS.clear();
-        String marker = "marker" + releases;
-        release(server, voter, "{" + marker + ": 1, " + text + "}");
+        String vote = Started.vote(server, voter, "marker" + releases, text);
 
         assertThat(EFFECTS).isEmpty();
         assertThat(voter.getBean(Tenants.class).names).containsExactly("a", "b", "g");
-        Config config = voter.getBean(Config.class);
-        if (config.rejectedUpdate().isPresent())
-            return "rejected: " + config.rejectedUpdate().orElseThrow().reason();
-        Started.awaitStatus(voter, marker, KeyStatus.Effect.NOT_READ);
-        return config.keyStatuses().stream()
-                .filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED))
-                .map(each -> each.key() + " " + each.detail())
-                .collect(Collectors.joining());
+        return vote;
     }
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -38,6 +39,10 @@ final class Started {
 
     /** The same against whatever the properties name. */
     static ConfigurableApplicationContext app(String name, Class<?> source, String... properties) {
+        return app(name, new SpringApplicationBuilder(source), properties);
+    }
+
+    static ConfigurableApplicationContext app(String name, SpringApplicationBuilder builder, String... properties) {
         Map<String, String> all = new TreeMap<>(Map.of(
                 "spring.application.name",
                 name,
@@ -53,8 +58,7 @@ final class Started {
             int equals = each.indexOf('=');
             all.put(each.substring(0, equals), each.substring(equals + 1));
         }
-        return new SpringApplicationBuilder(source)
-                .web(WebApplicationType.NONE)
+        return builder.web(WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
                 .logStartupInfo(false)
                 .run(all.entrySet().stream()
@@ -73,6 +77,20 @@ final class Started {
         server.put(ENVIRONMENT, connection.application(), "application.yaml", text);
         until(() -> applied.getCount() == 0 || config.vetoedCount() > rejected);
         listening.close();
+    }
+
+    /** Releases YAML entries and a new unused key. Returns the reason for the rejection, or else the details of the unverified keys. */
+    static String vote(TestServer server, ConfigurableApplicationContext voter, String marker, String text)
+            throws InterruptedException {
+        release(server, voter, "{" + marker + ": 1, " + text + "}");
+        Config config = voter.getBean(Config.class);
+        if (config.rejectedUpdate().isPresent())
+            return "rejected: " + config.rejectedUpdate().orElseThrow().reason();
+        awaitStatus(voter, marker, KeyStatus.Effect.NOT_READ);
+        return config.keyStatuses().stream()
+                .filter(each -> each.detail().startsWith(KeyStatus.UNVERIFIED))
+                .map(each -> each.key() + " " + each.detail())
+                .collect(Collectors.joining());
     }
 
     /** Waits until a key has a status with this effect, and returns its detail. */

@@ -5,6 +5,7 @@ import dev.attune.spring.adapter.caffeine.CaffeineAdapter;
 import dev.attune.spring.adapter.feign.FeignAdapter;
 import dev.attune.spring.adapter.feign.FeignTimeouts;
 import dev.attune.spring.adapter.gateway.GatewayAdapter;
+import dev.attune.spring.adapter.hikari.ConnectionSetupStep;
 import dev.attune.spring.adapter.hikari.HikariAdapter;
 import dev.attune.spring.adapter.hikari.HikariPoolRegistry;
 import dev.attune.spring.adapter.jetty.JettyAdapter;
@@ -58,6 +59,11 @@ public final class AttuneAdaptersAutoConfiguration {
         @Bean
         HikariAdapter attuneHikariAdapter(HikariPoolRegistry registry) {
             return new HikariAdapter(registry);
+        }
+
+        @Bean
+        ConnectionSetupStep attuneConnectionSetupStep(HikariPoolRegistry registry) {
+            return new ConnectionSetupStep(registry);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.attune.spring.bind;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
@@ -37,7 +38,10 @@ public final class BindFailureFormatter {
             String subject = error instanceof FieldError field
                     ? prefix + "." + field.getField() + ": " + field.getRejectedValue()
                     : prefix.toString();
-            messages.add(subject + " (expected: " + error.getDefaultMessage() + ")");
+            messages.add(subject + " (expected: "
+                    + Objects.toString(
+                            error.getDefaultMessage(), "no validation error, but got the code " + error.getCode())
+                    + ")");
         }
         return messages;
     }

@@ -121,7 +121,7 @@ public final class PropertiesBean {
     }
 
     /** Returns whether a new instance can be bound without side effects, with the same result as at startup. */
-    boolean canBindNewInstance() {
+    public boolean canBindNewInstance() {
         Boolean known = pure;
         if (known == null) {
             known = factoryMethod == null && PurityAnalyzer.isPure(type);

@@ -1,9 +1,12 @@
 package dev.attune.spring.dryrun;
 
 import java.io.PrintStream;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -11,6 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.Type;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Decides for each call whether it is interpreted, really runs, or is skipped. A skipped call is assumed to succeed: its result is unknown
@@ -54,7 +59,7 @@ final class CallDispatcher {
         int outerSteps = steps;
         int outerLimit = stepLimit;
         heap.trace = trace;
-        heap.destination = "Spring";
+        heap.destination = "code that is not simulated";
         inLibrary = false;
         depth = 0;
         steps = 0;
@@ -108,13 +113,13 @@ final class CallDispatcher {
         boolean real = ValueTypes.isRunnable(owner, target.name())
                 && (constructor ? SimulatedHeap.typeOf(receiver) == owner : !(receiver instanceof SimulatedObject));
         String outerDestination = heap.destination;
-        if (!inLibrary)
-            heap.destination =
-                    constructor ? "new " + owner.getSimpleName() : owner.getSimpleName() + "." + target.name();
+        if (!inLibrary) heap.destination = describe(owner, target.name());
         try {
             Object modeled = receiver instanceof SimulatedObject object && object.standIn != null
                     ? object.standIn.methods().call(owner, target.name(), arguments)
                     : null;
+            if (receiver instanceof SimulatedObject proxy && proxy.advice != null)
+                modeled = proxy.advice.invoke(findMethod(owner, target), arguments.subList(1, arguments.size()));
             if (modeled == null) modeled = model.call(owner, target.name(), arguments);
             if (modeled != null) return modeled;
             if (real) return RealCalls.call(heap, owner, target, arguments);
@@ -128,6 +133,22 @@ final class CallDispatcher {
         } finally {
             heap.destination = outerDestination;
         }
+    }
+
+    /** Names a method as it appears in source code. */
+    private static String describe(Class<?> owner, String method) {
+        String type = owner.isAnonymousClass() ? ClassUtils.getShortName(owner) : owner.getSimpleName();
+        if (method.equals("<init>")) return "new " + type;
+        if (!method.contains("lambda$")) return type + "." + method;
+        String enclosing = method.replaceAll("^lambda\\$|\\$.*", "");
+        return "a lambda in " + type + (enclosing.matches("new|static|null") ? "" : "." + enclosing);
+    }
+
+    private static Method findMethod(Class<?> owner, MethodCode.MemberRef target) {
+        Class<?>[] parameters = MethodType.fromMethodDescriptorString(target.descriptor(), owner.getClassLoader())
+                .parameterArray();
+        return Optional.ofNullable(ReflectionUtils.findMethod(owner, target.name(), parameters))
+                .orElseThrow(UndecidableException::new);
     }
 
     private static @Nullable String findMessage(List<Object> arguments) {

@@ -106,6 +106,27 @@ public final class CodeSimulation {
         return createStandIn(label, List::of, CallModel.NONE);
     }
 
+    /** Creates a stand-in for an object of a known class. */
+    public Object createStandIn(String label, Class<?> type) {
+        return new SimulatedObject(type, new SimulatedObject.StandIn(label, List::of, CallModel.NONE));
+    }
+
+    /** Creates a stand-in that passes its calls to {@code advice}. A call that the advice cannot simulate makes the target escape. */
+    public Object createProxy(Object target, CallAdvice advice) {
+        SimulatedObject proxy = new SimulatedObject(
+                Object.class, new SimulatedObject.StandIn("proxy", () -> List.of(target), CallModel.NONE));
+        proxy.advice = advice;
+        return proxy;
+    }
+
+    /** Copies a value out of the simulation. Returns the unknown value unless it consists of known value types. */
+    public @Nullable Object export(Object value, Class<?> declared) {
+        if (value == SpecialValue.NULL) return null;
+        return calls.heap().isKnown(value)
+                ? ValueTypes.copy(ValueTypes.toReal(value, declared), Object.class)
+                : SpecialValue.UNKNOWN;
+    }
+
     /** Copies a configuration value into the simulation. The result is unknown unless it consists of value types. */
     public Object copy(@Nullable Object value, Class<?> declared) {
         Object copy = ValueTypes.copy(value, declared);
@@ -159,6 +180,10 @@ public final class CodeSimulation {
                 Stream.concat(Stream.of(receiver), arguments.stream()).toList());
     }
 
+    public Object getField(Object target, Field field) {
+        return calls.heap().readField(target, field);
+    }
+
     public void setField(Object target, Field field, Object value) {
         calls.heap().writeField(target, field, value);
     }
@@ -171,6 +196,14 @@ public final class CodeSimulation {
     /** Makes the mutable state of a value unknown. */
     public void forget(Object value) {
         calls.heap().escape(value);
+    }
+
+    /** Makes the mutable state of a value unknown, and names the code that receives the value. */
+    public void forget(Object value, String destination) {
+        String outer = calls.heap().destination;
+        calls.heap().destination = destination;
+        forget(value);
+        calls.heap().destination = outer;
     }
 
     /**

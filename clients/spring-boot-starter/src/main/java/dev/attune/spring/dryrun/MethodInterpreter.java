@@ -87,8 +87,7 @@ final class MethodInterpreter {
     }
 
     private void executeOnValue(int opcode, Object operand, Object value) {
-        boolean unknown = value == SpecialValue.UNKNOWN || SimulatedObject.isStandIn(value);
-        if (unknown && (opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.INSTANCEOF)) {
+        if (!SimulatedObject.hasKnownType(value) && (opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.INSTANCEOF)) {
             heap.escape(value);
             stack.push(SpecialValue.UNKNOWN);
             return;

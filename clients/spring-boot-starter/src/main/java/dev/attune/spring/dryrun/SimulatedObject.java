@@ -16,8 +16,11 @@ final class SimulatedObject {
     /** Whether a framework may have set its remaining reference fields. */
     boolean injected;
 
-    /** Set for a stand-in, which is an object whose exact class and fields are unknown. */
+    /** Set for a stand-in, which is an object whose fields are unknown. The type {@code Object} means that its class is unknown too. */
     @Nullable StandIn standIn;
+
+    /** Set for a stand-in that represents a proxy. */
+    @Nullable CallAdvice advice;
 
     /** @param content supplies the values that escape together with the stand-in */
     record StandIn(String label, Supplier<List<Object>> content, CallModel methods) {}
@@ -29,6 +32,11 @@ final class SimulatedObject {
     SimulatedObject(Class<?> type, StandIn standIn) {
         this.type = type;
         this.standIn = standIn;
+    }
+
+    /** Returns whether type checks can be decided for a value. */
+    static boolean hasKnownType(Object value) {
+        return value != SpecialValue.UNKNOWN && !(isStandIn(value) && SimulatedHeap.typeOf(value) == Object.class);
     }
 
     static boolean isStandIn(Object value) {

@@ -29,6 +29,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
@@ -54,6 +56,7 @@ record BeanMembers(
             SmartInitializingSingleton.class,
             SmartLifecycle.class,
             ContextRefreshedEvent.class,
+            SchedulingConfigurer.class,
             ApplicationStartedEvent.class,
             ApplicationRunner.class,
             ApplicationReadyEvent.class);
@@ -64,6 +67,8 @@ record BeanMembers(
             "afterSingletonsInstantiated",
             SmartLifecycle.class,
             "start",
+            SchedulingConfigurer.class,
+            "configureTasks",
             ApplicationRunner.class,
             "run",
             CommandLineRunner.class,
@@ -72,7 +77,7 @@ record BeanMembers(
             Pattern.compile("(org\\.springframework|jakarta|javax|io\\.micrometer)\\..*");
     // The methods of these interfaces are simulated, or run only after startup.
     private static final Pattern COVERED_TYPES = Pattern.compile(
-            ".*(Aware|Capable|Ordered|Runner|(Initializing|Disposable)Bean|InitializingSingleton"
+            ".*(Aware|Capable|Ordered|Runner|(Initializing|Disposable)Bean|InitializingSingleton|SchedulingConfigurer"
                     + "|Lifecycle|\\.ApplicationListener|\\.BeanPostProcessor|Indicator|Contributor|Interceptor|Filter(Bean)?)");
 
     static BeanMembers of(Class<?> type) {
@@ -80,6 +85,16 @@ record BeanMembers(
     }
 
     private static BeanMembers inspect(Class<?> type) {
+        // LibraryModel checks the initialization, and the other callbacks do not depend on the pool's settings.
+        if (type == ThreadPoolTaskExecutor.class)
+            return new BeanMembers(
+                    findConstructor(type),
+                    List.of(),
+                    List.of(),
+                    new InitCallbacks(type).initializers(),
+                    Map.of(),
+                    false,
+                    false);
         List<Field> fields = new ArrayList<>();
         ReflectionUtils.doWithFields(
                 type, fields::add, field -> !Modifier.isStatic(field.getModifiers()) && isInjected(field));

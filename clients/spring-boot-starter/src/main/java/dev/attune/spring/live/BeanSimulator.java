@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.ProxyProcessorSupport;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -40,6 +42,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.OrderUtils;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -157,6 +161,18 @@ final class BeanSimulator {
         if (!state.running && (state.instance == null || definition.isPrototype()))
             runAs(name, () -> create(name, definition));
         return Objects.requireNonNullElse(state.instance, SpecialValue.UNKNOWN);
+    }
+
+    /** Returns a bean as other beans see it, which is through its proxy if it has one. */
+    Object getExposed(String name) {
+        return expose(name, get(name));
+    }
+
+    private Object expose(String name, Object bean) {
+        Class<?> type = CodeSimulation.typeOf(bean);
+        List<Advisor> advisors =
+                type == Object.class ? List.of() : ProxySimulator.findAdvisors(scope.factory, name, type);
+        return advisors.isEmpty() ? bean : simulation.createProxy(bean, new ProxySimulator(simulation, bean, advisors));
     }
 
     private void runAs(String name, Runnable work) {
@@ -278,8 +294,12 @@ final class BeanSimulator {
         postProcess("postProcessBeforeInitialization", name, bean);
         methods.forEach(each -> simulation.invoke(bean, each, List.of()));
         postProcess("postProcessAfterInitialization", name, bean);
-        if (BeanPostProcessor.class.isAssignableFrom(type)) postProcessors.add(bean);
-        if (current.members().calledBySpring() && scope.isSimulated(name)) simulation.forget(bean);
+        // ProxySimulator covers the effect of Spring's proxy creators.
+        boolean createsProxies =
+                ProxyProcessorSupport.class.isAssignableFrom(type) && SimulationScope.isFramework(type);
+        if (BeanPostProcessor.class.isAssignableFrom(type) && !createsProxies) postProcessors.add(bean);
+        if (current.members().calledBySpring() && scope.isSimulated(name))
+            simulation.forget(bean, "the methods of " + ClassUtils.getShortName(type) + " that Spring calls");
     }
 
     @SuppressWarnings("ReferenceEquality")
@@ -295,6 +315,8 @@ final class BeanSimulator {
 
     /** A callback whose position or behavior is uncertain is not followed. */
     private Optional<Callback> findCallback(String name, Method method, Class<?> phase) {
+        if (phase == SchedulingConfigurer.class && !scope.hasBean(ScheduledAnnotationBeanPostProcessor.class))
+            return Optional.empty();
         Object bean = Objects.requireNonNull(current.instance);
         Long order = phase == SmartInitializingSingleton.class ? Long.valueOf(0) : findOrder(name, bean);
         if (method.isAnnotationPresent(EventListener.class))
@@ -304,8 +326,9 @@ final class BeanSimulator {
                     ? invokeForOrder(bean, GET_PHASE)
                     : null;
         if (order != null && !scope.isWrapped(name))
-            return Optional.of(new Callback(name, bean, method, BeanMembers.PHASES.indexOf(phase), order));
-        simulation.forget(bean);
+            return Optional.of(
+                    new Callback(name, expose(name, bean), method, BeanMembers.PHASES.indexOf(phase), order));
+        simulation.forget(bean, method.getDeclaringClass().getSimpleName() + "." + method.getName());
         return Optional.empty();
     }
 

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +33,7 @@ import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Evaluates {@code @ConditionalOnProperty} and {@code @ConditionalOnExpression} with the new values. It rejects a release
@@ -42,6 +45,7 @@ final class ConditionStep implements ReleaseStep {
     private final ConditionContext conditions;
     private final Map<String, ConditionAndOutcomes> report;
     private final List<ConditionalSource> sources = new ArrayList<>();
+    private final Supplier<PropertiesRegistrations> registrations;
 
     private record Surroundings(
             BeanDefinitionRegistry getRegistry,
@@ -53,6 +57,7 @@ final class ConditionStep implements ReleaseStep {
 
     ConditionStep(ConfigurableApplicationContext context) {
         factory = context.getBeanFactory();
+        registrations = SingletonSupplier.of(() -> new PropertiesRegistrations(context.getBeanFactory()));
         conditions = new Surroundings(
                 (BeanDefinitionRegistry) factory, factory, context.getEnvironment(), context, context.getClassLoader());
         report = ConditionEvaluationReport.get(factory).getConditionAndOutcomesBySource();
@@ -179,9 +184,29 @@ final class ConditionStep implements ReleaseStep {
 
     /** Returns whether the values that the calling thread sees turn a running bean off at the next start. */
     boolean isTurnedOff(String bean) {
-        if (!factory.containsBeanDefinition(bean)) return false;
+        try {
+            return factory.containsBeanDefinition(bean)
+                    && isRemoved(bean, sources, each -> each.isSwitched(conditions));
+        } catch (BeanExpressionException reportedByValidate) {
+            return false;
+        }
+    }
+
+    /** Returns whether a release turns a running bean on again that an earlier release turned off. */
+    boolean restoresBeans(PropertyDiff diff) {
+        return diff.readOldValues(() -> findSwitched(true)).stream().anyMatch(each -> !each.isSwitched(conditions));
+    }
+
+    /** A properties bean is also removed together with the last configuration class that enables it. */
+    private boolean isRemoved(String bean, List<ConditionalSource> candidates, Predicate<ConditionalSource> switched) {
         List<String> own = sourcesOf(bean);
-        return sources.stream().anyMatch(each -> own.contains(each.name()) && each.isSwitched(conditions));
+        if (candidates.stream().anyMatch(each -> own.contains(each.name()) && switched.test(each))) return true;
+        List<String> enablers = registrations.get().findEnablers(bean);
+        return !enablers.isEmpty()
+                && enablers.stream().allMatch(name -> candidates.stream()
+                        .anyMatch(each -> each.name().equals(name) && switched.test(each)))
+                && findSwitched(false).stream().noneMatch(each -> PropertiesRegistrations.listEnabled(each.element())
+                        .contains(typeOf(bean)));
     }
 
     private Optional<String> findMissingBean(List<ConditionalSource> added, List<ConditionalSource> removed) {
@@ -207,7 +232,7 @@ final class ConditionStep implements ReleaseStep {
 
     private List<String> findBeansOf(List<ConditionalSource> declaring) {
         return Arrays.stream(factory.getBeanDefinitionNames())
-                .filter(bean -> declaring.stream().map(ConditionalSource::name).anyMatch(sourcesOf(bean)::contains))
+                .filter(bean -> isRemoved(bean, declaring, each -> true))
                 .toList();
     }
 

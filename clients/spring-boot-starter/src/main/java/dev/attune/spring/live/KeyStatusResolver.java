@@ -23,7 +23,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 /** Derives the status of each released key from an attempt. The worst finding counts. Not thread-safe. */
 final class KeyStatusResolver {
 
-    /** Keys that are read before lookups are recorded. */
+    /** Keys that Spring Boot and the starter read before the application context exists. */
     private static final Pattern EARLY_KEYS = Pattern.compile("(attune|debug|trace"
             + "|logging\\.(level|group|config|file|pattern|charset|logback|log4j2|structured|threshold)"
             + "|spring\\.(main|profiles|config|application|output|banner))([.\\[].*)?");
@@ -169,7 +169,8 @@ final class KeyStatusResolver {
     }
 
     private void addForReader(List<Finding> all, KeyReader reader) {
-        if (reader.equals(KeyReader.STARTUP))
+        if (reader.equals(KeyReader.EARLY)) all.add(new Finding("", Effect.RESTART_REQUIRED, "read at startup"));
+        else if (reader.equals(KeyReader.STARTUP))
             all.add(new Finding("", Effect.RESTART_REQUIRED, "read at startup, for example by a condition"));
         else if (reader.isBean() && factory.containsSingleton(reader.bean()))
             all.add(new Finding("", Effect.RESTART_REQUIRED, ReleaseAttempt.READ_ONCE + reader.bean()));

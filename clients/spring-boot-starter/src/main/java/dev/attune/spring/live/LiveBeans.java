@@ -4,6 +4,7 @@ import dev.attune.spring.bind.BindingRecorder;
 import dev.attune.spring.bind.PropertiesBean;
 import dev.attune.spring.source.AttuneConnection;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -59,13 +60,14 @@ public final class LiveBeans implements BeanFactoryPostProcessor, PriorityOrdere
         return Objects.requireNonNull(registry);
     }
 
-    PropertiesStep createStep() {
+    PropertiesStep createStep(Predicate<String> turnedOff) {
         return new PropertiesStep(
                 Objects.requireNonNull(context),
                 Objects.requireNonNull(registry),
                 snapshots,
                 bindings,
-                Objects.requireNonNull(connection).properties().live());
+                Objects.requireNonNull(connection).properties().live(),
+                turnedOff);
     }
 
     @Override

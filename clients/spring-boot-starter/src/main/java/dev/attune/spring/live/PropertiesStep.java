@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -39,13 +40,16 @@ final class PropertiesStep implements ReleaseStep {
     private final StartupReadAnalyzer startupReads;
     private final StartupRules startupRules;
     private final AutowireCapableBeanFactory factory;
+    private final Predicate<String> turnedOff;
 
     PropertiesStep(
             ConfigurableApplicationContext context,
             PropertiesBeanRegistry registry,
             LiveSnapshots snapshots,
             BindingRecorder recorder,
-            AttuneProperties.Live settings) {
+            AttuneProperties.Live settings,
+            Predicate<String> turnedOff) {
+        this.turnedOff = turnedOff;
         this.registry = registry;
         this.snapshots = snapshots;
         this.recorder = recorder;
@@ -74,7 +78,7 @@ final class PropertiesStep implements ReleaseStep {
         Set<ConfigurationPropertyName> boundKeys = new HashSet<>();
         for (PropertiesBean bean : affected(diff)) {
             PropertiesChecker checker = new PropertiesChecker(binder, bean, diff);
-            checker.check();
+            if (!turnedOff.test(bean.name())) checker.check();
             boundKeys.addAll(checker.findBoundKeys());
         }
         startupRules.check(diff, boundKeys);
@@ -108,11 +112,32 @@ final class PropertiesStep implements ReleaseStep {
         for (PropertiesBean bean : affected(diff)) {
             Set<ConfigurationPropertyName> keys = new PropertiesChecker(binder, bean, diff).findBoundKeys();
             if (keys.isEmpty()) continue;
-            Finding unchanged = whyUnchanged(bean);
+            Finding unchanged = isRetired(bean, keys, diff)
+                    ? finding(bean, Effect.RESTART_REQUIRED, ReleaseAttempt.READ_ONCE + bean.name())
+                    : whyUnchanged(bean);
             if (unchanged != null) attempt.report(keys, unchanged);
             else attempt.run(bean.type().getSimpleName(), keys, () -> updated.put(bean, update(bean, keys, attempt)));
         }
         snapshots.publish(updated, attempt);
+    }
+
+    /**
+     * Returns whether a bean keeps its values because the next start omits it. The release that turns the bean off still applies if it is
+     * valid, because running code may check an {@code enabled} property.
+     */
+    private boolean isRetired(PropertiesBean bean, Set<ConfigurationPropertyName> keys, PropertyDiff diff) {
+        if (!turnedOff.test(bean.name())) return false;
+        // A constructor with side effects cannot be tried out, and may require a removed key.
+        boolean mayLackKey = bean.isValueObject()
+                && !bean.canBindNewInstance()
+                && !keys.stream().allMatch(diff.newValues()::hasValue);
+        if (mayLackKey || diff.testOldValues(old -> turnedOff.test(bean.name()))) return true;
+        try {
+            new PropertiesChecker(binder, bean, diff).check();
+            return false;
+        } catch (RuntimeException invalid) {
+            return true;
+        }
     }
 
     /** Returns the finding for a bean that a release does not modify, or null if it does. */

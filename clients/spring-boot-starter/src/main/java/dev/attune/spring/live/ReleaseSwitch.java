@@ -74,12 +74,13 @@ public final class ReleaseSwitch
         connection.follow(environment);
         AdapterRegistry enabled = new AdapterRegistry(context);
         adapters = enabled;
-        PropertiesStep properties = beans.createStep();
+        ConditionStep conditions = new ConditionStep(context);
+        PropertiesStep properties = beans.createStep(conditions::isTurnedOff);
         properties.logHoldersOfValueObjects();
         steps.add(properties);
-        ConditionStep conditions = new ConditionStep(context);
         steps.add(conditions);
         if (values != null) steps.add(values.asStep(conditions::isTurnedOff));
+        List<ReleaseStep> bindingSteps = List.copyOf(steps);
         context.getBeanProvider(ReleaseStep.class).orderedStream().forEach(steps::add);
         steps.add(new AdapterStep(enabled, environment));
         boolean rejectUnverified = environment.getProperty(BeanCreationStep.REJECT_UNVERIFIED, Boolean.class, false);
@@ -91,7 +92,7 @@ public final class ReleaseSwitch
                     .forEach(adapter -> signals.source(adapter::collectMetrics)));
         for (String application : connection.applications()) {
             Config config = connection.config(application);
-            Participant participant = new Participant(application, config.snapshot());
+            Participant participant = new Participant(application, config.snapshot(), conditions, bindingSteps);
             participants.add(participant);
             registrations.add(config.participate(participant));
         }
@@ -124,12 +125,19 @@ public final class ReleaseSwitch
     private final class Participant implements ConfigParticipant {
         private final String application;
         private final PredictedEffects predicted;
+        private final ConditionStep conditions;
+        private final List<ReleaseStep> bindingSteps;
+        private final ConfigSnapshot atStartup;
         // After a failed release this is older than the SDK's snapshot.
         private ConfigSnapshot applied;
         private List<KeyStatus> statuses = List.of();
         private Set<String> forecastKeys = Set.of();
 
-        Participant(String application, ConfigSnapshot applied) {
+        Participant(
+                String application, ConfigSnapshot applied, ConditionStep conditions, List<ReleaseStep> bindingSteps) {
+            this.conditions = conditions;
+            this.bindingSteps = bindingSteps;
+            this.atStartup = applied;
             this.application = application;
             this.applied = applied;
             this.predicted = new PredictedEffects(connection.config(application));
@@ -174,12 +182,21 @@ public final class ReleaseSwitch
                 PropertyDiff diff = diff(applied, change.after());
                 return connection.inspect(application, change.after(), () -> {
                     steps.forEach(step -> step.validate(diff));
+                    if (conditions.restoresBeans(diff))
+                        for (Participant each : participants)
+                            each.validateSinceStartup(each.equals(this) ? change.after() : each.applied);
                     return Optional.empty();
                 });
             } catch (RuntimeException | Error e) {
                 LOG.debug("A release of " + application + " is invalid", e);
                 return Optional.of(BindFailureFormatter.describe(e));
             }
+        }
+
+        /** Checks the values that earlier releases changed while their beans were turned off. */
+        private void validateSinceStartup(ConfigSnapshot next) {
+            PropertyDiff diff = diff(atStartup, next);
+            bindingSteps.forEach(step -> step.validate(diff));
         }
 
         @Override

@@ -45,6 +45,7 @@ final class SimulatedInjector implements CallModel {
     private final SimulationScope scope;
     private final InjectionIndex index;
     private final BeanSetChange change;
+    private final LibraryModel libraries;
     private boolean registersBeans;
 
     SimulatedInjector(
@@ -58,6 +59,7 @@ final class SimulatedInjector implements CallModel {
         this.scope = scope;
         this.index = index;
         this.change = change;
+        this.libraries = new LibraryModel(simulation, scope);
     }
 
     List<Object> resolveArguments(String bean, Executable code) {
@@ -122,10 +124,10 @@ final class SimulatedInjector implements CallModel {
     private Object supply(String requested) {
         String name = scope.findTarget(requested);
         PropertiesBean bound = scope.properties.get(name);
-        if (bound != null && bound.isAnnotatedClass()) return beans.get(name);
+        if (bound != null && bound.isAnnotatedClass()) return beans.getExposed(name);
         if (change.uncertain().contains(name) || change.turnedOff().contains(name)) return forget(List.of(name));
         // A bean that a condition adds may replace or modify any other bean.
-        if (scope.isSimulated(name) && !scope.isWrapped(name) && !change.mayAdd()) return beans.get(name);
+        if (scope.isSimulated(name) && !scope.isWrapped(name) && !change.mayAdd()) return beans.getExposed(name);
         Object running = scope.factory.getSingleton(name);
         // Real code would compare a stand-in incorrectly with a string or a number.
         if (running == null || running instanceof FactoryBean<?> || BeanUtils.isSimpleValueType(running.getClass()))
@@ -172,6 +174,8 @@ final class SimulatedInjector implements CallModel {
 
     @Override
     public @Nullable Object call(Class<?> owner, String method, List<Object> arguments) {
+        Object modeled = libraries.call(owner, method, arguments);
+        if (modeled != null) return modeled;
         if (ApplicationContext.class.isAssignableFrom(owner) && method.equals("getEnvironment"))
             return scope.context.getEnvironment();
         if (arguments.size() < 2) return null;

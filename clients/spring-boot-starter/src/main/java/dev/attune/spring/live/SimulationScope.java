@@ -8,6 +8,7 @@ import dev.attune.spring.source.KeyReadLog.KeyReader;
 import dev.attune.spring.source.PropertyDiff;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +35,6 @@ import org.springframework.util.ClassUtils;
 /** Decides which beans are simulated for one release, and which changed keys each bean reads. Not thread-safe. */
 final class SimulationScope {
     static final String SCOPED_TARGET = "scopedTarget.";
-
-    private static final Pattern TRANSPARENT_ADVICE = Pattern.compile(
-            "org\\.springframework\\..*\\.(Transaction|Cache|MethodValidation|PersistenceExceptionTranslation|ExposeInvocation)Interceptor");
 
     final ConfigurableApplicationContext context;
     final ConfigurableListableBeanFactory factory;
@@ -92,6 +89,11 @@ final class SimulationScope {
         return readers.getOrDefault(key, Set.of()).contains(reader);
     }
 
+    /** Returns whether a key, or a map or list that contains it, was read before the application context existed. */
+    boolean isReadBeforeContext(ConfigurationPropertyName key) {
+        return listWithParents(key).anyMatch(each -> isReadBy(KeyReader.EARLY, each));
+    }
+
     /** Returns whether code that can be simulated is known to get a changed value. */
     boolean isAffected() {
         return affected.stream().anyMatch(this::isSimulated)
@@ -119,6 +121,10 @@ final class SimulationScope {
                     || affected.contains(name)
                     || affected.contains(factory.getBeanDefinition(name).getFactoryBeanName());
         });
+    }
+
+    boolean hasBean(Class<?> type) {
+        return factory.getBeanNamesForType(type, false, false).length > 0;
     }
 
     boolean isChangedPropertiesClass(String bean) {
@@ -151,10 +157,10 @@ final class SimulationScope {
         Object running = factory.getSingleton(bean);
         if (running == null || properties.containsKey(bean)) return false;
         if (running instanceof Advised proxy)
-            return !Arrays.stream(proxy.getAdvisors()).allMatch(each -> TRANSPARENT_ADVICE
-                    .matcher(each.getAdvice().getClass().getName())
-                    .matches());
+            return !Arrays.stream(proxy.getAdvisors()).allMatch(ProxySimulator::proceeds);
         return running instanceof FactoryBean<?>
+                || Proxy.isProxyClass(running.getClass())
+                || (running.getClass().getName().contains("CGLIB$$") && findSource(bean) instanceof Method)
                 || (findSource(bean) instanceof Class<?> type && type != ClassUtils.getUserClass(running));
     }
 

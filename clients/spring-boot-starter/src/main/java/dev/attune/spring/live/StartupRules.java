@@ -51,6 +51,7 @@ final class StartupRules {
             "info\\..*|logging\\.(group|charset)\\..*|spring\\.output\\.ansi\\.enabled"
                     + "|spring\\.main\\.(bannermode|logstartupinfo)|spring\\.jackson\\.(dateformat|timezone|locale|defaultpropertyinclusion)"
                     + "|server\\.(port|address|shutdown|compression\\..*|error\\.include\\w+|servlet\\.session\\.timeout|tomcat\\.acceptcount)"
+                    + "|spring\\.jpa\\.showsql|spring\\.jackson\\.serialization\\.(indentoutput|writedatesastimestamps)"
                     + "|spring\\.lifecycle\\..*|spring\\.servlet\\.multipart\\.max\\w+|management\\.endpoint\\.\\w+\\.show\\w+");
     private static final int PORT_MAX = 65_535;
 

@@ -31,6 +31,7 @@ final class UnverifiedKeys {
         // A login at a new database URL says nothing about the schema.
         this.checkedElsewhere = scope.diff.changedNames().stream()
                 .filter(key -> StartupRules.isFullyChecked(key)
+                        || EndpointExposure.addsOnlyStandardEndpoints(scope, key)
                         || (!adapters.handling(Set.of(key)).isEmpty()
                                 && !key.toString().endsWith("url")))
                 .collect(Collectors.toSet());
@@ -118,6 +119,11 @@ final class UnverifiedKeys {
                 add(List.of(key), "Spring Boot or a condition reads the key outside of any bean");
             if (change.mayAdd()) add(List.of(key), "a changed condition or profile may add beans that read the key");
         });
+        add(
+                scope.diff.changedNames().stream()
+                        .filter(key -> scope.isReadBeforeContext(key) && !KeyStatusResolver.isReadEarly(key))
+                        .toList(),
+                "the key is read before the application context exists");
         add(scope.diff.findChangedDirectives(), "the next start loads other files");
         return reasons;
     }

@@ -28,7 +28,7 @@ public final class KeyReadLog {
     private final ThreadLocal<@Nullable Deque<KeyReader>> stack = new ThreadLocal<>();
 
     private final List<Consumer<String>> observers = new CopyOnWriteArrayList<>();
-    private volatile KeyReader fallback = KeyReader.IGNORED;
+    private volatile KeyReader fallback = KeyReader.EARLY;
     private volatile Predicate<String> inCreation = bean -> false;
 
     /**
@@ -37,8 +37,11 @@ public final class KeyReadLog {
      * @param bean the bean that was being created; empty for the constants
      */
     public record KeyReader(String kind, String bean) {
-        /** The starter itself, or Spring Boot while it prepares the environment. */
+        /** The starter itself. */
         public static final KeyReader IGNORED = new KeyReader("ignored", "");
+
+        /** Code that runs before the application context is prepared, such as an {@code EnvironmentPostProcessor} or the logging system. */
+        public static final KeyReader EARLY = new KeyReader("early", "");
 
         /** Code outside beans during startup, such as a condition. */
         public static final KeyReader STARTUP = new KeyReader("startup", "");
@@ -103,11 +106,18 @@ public final class KeyReadLog {
 
     void record(String key) {
         KeyReader reader = currentReader();
-        if (reader.equals(KeyReader.IGNORED)) return;
+        if (reader.equals(KeyReader.IGNORED) || (reader.equals(KeyReader.EARLY) && isDecrypting())) return;
         Set<KeyReader> known = readers.get(key);
         if (known == null && isFull()) return;
         if (known == null) known = readers.computeIfAbsent(key, each -> ConcurrentHashMap.newKeySet());
         if (!known.contains(reader) && known.add(reader)) observers.forEach(each -> each.accept(key));
+    }
+
+    /** Spring Cloud reads every key at startup, only to find the encrypted values. */
+    private static boolean isDecrypting() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(
+                        each -> each.getClassName().startsWith("org.springframework.cloud.bootstrap.encrypt.")));
     }
 
     /** Passes a key to {@code observer}, on the reading thread, whenever the key gets a new reader. */

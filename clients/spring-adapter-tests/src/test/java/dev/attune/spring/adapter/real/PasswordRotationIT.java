@@ -52,6 +52,9 @@ class PasswordRotationIT {
                 assertThat(app.tryRelease("spring.datasource.password=second").orElseThrow())
                         .contains("cannot log in as blue")
                         .doesNotContain("second");
+                assertThat(app.tryRelease("spring.datasource.hikari.connection-init-sql=SELEC 1")
+                                .orElseThrow())
+                        .contains("the database refuses");
 
                 database.query("alter user blue password 'second'");
                 String changedAt = database.query("select now()");

@@ -138,6 +138,29 @@ class ServletAdaptersTest {
     }
 
     @Test
+    void hikari_shrinks_withoutClosingItsLastConnection() throws Exception {
+        List<Connection> physical = new ArrayList<>();
+        try (Connection one = pool().getConnection();
+                Connection other = pool().getConnection()) {
+            physical.add(one.unwrap(Connection.class));
+            physical.add(other.unwrap(Connection.class));
+        }
+        app.releaseLive(HIKARI + "maximum-pool-size=1");
+        try (Connection kept = pool().getConnection()) {
+            assertThat(kept.unwrap(Connection.class)).isIn(physical);
+        }
+    }
+
+    @Test
+    void hikari_acceptsValidInitSql_withoutExecutingIt() throws Exception {
+        assertThat(app.tryRelease(HIKARI + "connection-init-sql=create schema extra", HIKARI + "schema=PUBLIC"))
+                .isEmpty();
+        try (Connection connection = pool().getConnection()) {
+            assertThatThrownBy(() -> connection.setSchema("EXTRA")).isInstanceOf(SQLException.class);
+        }
+    }
+
+    @Test
     void hikari_logsInAsTheNewUser_unlessTheUrlChangesToo() throws Exception {
         try (Connection old = pool().getConnection();
                 Statement statement = old.createStatement()) {
@@ -381,6 +404,9 @@ class ServletAdaptersTest {
         "spring.datasource.hikari.minimum-idle=3, which is 2",
         "spring.datasource.hikari.max-lifetime=1000, 30000",
         "spring.datasource.password=wrong, cannot log in",
+        "spring.datasource.hikari.schema=MISSING, database refuses",
+        "spring.datasource.hikari.connection-init-sql=SELEC 1, syntax error",
+        "spring.datasource.hikari.connection-test-query=SELEC 1, syntax error",
         "server.tomcat.threads.max=many, threads.max",
         "logging.structured.format.console=json, logstash",
         "logging.pattern.console=%d%nope(, Logback pattern",

@@ -1,12 +1,16 @@
 package dev.attune.spring.adapter.hikari;
 
 import com.zaxxer.hikari.HikariPoolMXBean;
+import com.zaxxer.hikari.util.ConcurrentBag;
 import dev.attune.spring.adapter.support.LibraryCalls;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Retires all connections of a pool: an idle one at once, a borrowed one when it is returned, and one that is logging in when it is open. */
+/** Retires connections of a pool: an idle one at once, a borrowed one when it is returned, and one that is logging in when it is open. */
 final class ConnectionEvictor {
     private static final long POLL_MILLIS = 10;
 
@@ -19,6 +23,18 @@ final class ConnectionEvictor {
             if (opener.getActiveCount() > 0) evictWhenOpen(pool, opener, opened);
         }
         pool.softEvictConnections();
+    }
+
+    /** Retires all but {@code kept} connections, idle ones first. HikariCP's public API can only retire all of them. */
+    static void evictSurplus(HikariPoolMXBean pool, int kept) {
+        ConcurrentBag<?> bag = (ConcurrentBag<?>) Objects.requireNonNull(LibraryCalls.readField(pool, "connectionBag"));
+        Set<Object> entries = new LinkedHashSet<>(bag.values(ConcurrentBag.IConcurrentBagEntry.STATE_IN_USE));
+        entries.addAll(bag.values());
+        entries.stream()
+                .filter(each -> LibraryCalls.get(each, "isMarkedEvicted").equals(false))
+                .skip(kept)
+                .forEach(
+                        each -> LibraryCalls.call(pool, "softEvictConnection", each, "(pool settings changed)", false));
     }
 
     private static void evictWhenOpen(HikariPoolMXBean pool, ThreadPoolExecutor opener, long opened) {

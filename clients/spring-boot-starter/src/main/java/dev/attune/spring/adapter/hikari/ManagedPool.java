@@ -94,6 +94,14 @@ final class ManagedPool {
         return name;
     }
 
+    String prefix() {
+        return prefix;
+    }
+
+    PoolCredentials credentials() {
+        return credentials;
+    }
+
     boolean handles(ConfigurationPropertyName key) {
         return settings.handles(key) || credentials.handles(key);
     }
@@ -113,19 +121,24 @@ final class ManagedPool {
 
     void apply(PropertyChange change, UndoLog undo) {
         if (change.changedKeys().stream().noneMatch(this::handles)) return;
-        AtomicBoolean retire = new AtomicBoolean(change.hasChanged(prefix + ".max-lifetime"));
-        undo.add(() -> updateConnections(retire.get()));
-        if (credentials.apply(change, undo)) retire.set(true);
+        boolean newLifetime = change.hasChanged(prefix + ".max-lifetime");
+        AtomicBoolean newCredentials = new AtomicBoolean();
+        undo.add(() -> updateConnections(newCredentials.get(), newLifetime));
+        if (credentials.apply(change, undo)) newCredentials.set(true);
         settings.apply(change, undo);
-        updateConnections(retire.get());
+        updateConnections(newCredentials.get(), newLifetime);
     }
 
-    private void updateConnections(boolean retire) {
+    private void updateConnections(boolean newCredentials, boolean newLifetime) {
         HikariPoolMXBean running = pool.getHikariPoolMXBean();
         if (running == null) return;
-        if (retire) ConnectionEvictor.evictAll(running);
+        // An in-memory database is erased when its last connection closes.
+        boolean inMemory = String.valueOf(pool.getJdbcUrl()).matches(".*:mem(ory)?:.*");
+        if (newCredentials || (newLifetime && !inMemory)) ConnectionEvictor.evictAll(running);
+        else if (newLifetime) ConnectionEvictor.evictSurplus(running, 1);
         // HikariCP itself never closes connections because there are too many.
-        else if (running.getTotalConnections() > pool.getMaximumPoolSize()) running.softEvictConnections();
+        else if (running.getTotalConnections() > pool.getMaximumPoolSize())
+            ConnectionEvictor.evictSurplus(running, pool.getMaximumPoolSize());
         runHousekeeping(running);
     }
 

@@ -6,6 +6,7 @@ import com.zaxxer.hikari.pool.HikariPool;
 import com.zaxxer.hikari.util.DriverDataSource;
 import dev.attune.spring.adapter.PropertyChange;
 import dev.attune.spring.adapter.UndoLog;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,8 @@ final class PoolCredentials {
 
     private final HikariDataSource pool;
     private final HikariConfig defaults;
+    // Spring Boot supplies the user of an embedded database if no key sets it.
+    private final @Nullable String implicitUsername;
     // The pool's own prefix first, because it takes precedence.
     private final List<String> prefixes = new ArrayList<>();
 
@@ -39,6 +42,7 @@ final class PoolCredentials {
                 && url.equals(defaults.getJdbcUrl())
                 && (password == null || password.equals(Objects.toString(defaults.getPassword(), ""))))
             prefixes.add(parent);
+        implicitUsername = bind(binder, "username", null) == null ? defaults.getUsername() : null;
     }
 
     private static @Nullable String bindText(Binder binder, String key) {
@@ -104,7 +108,8 @@ final class PoolCredentials {
     }
 
     private @Nullable String bindUsername(Binder binder) {
-        return bind(binder, "username", defaults.getUsername());
+        String username = bind(binder, "username", defaults.getUsername());
+        return username == null && hasSameDatabase(binder) ? implicitUsername : username;
     }
 
     private @Nullable String bindPassword(Binder binder) {
@@ -119,6 +124,12 @@ final class PoolCredentials {
                 .orElse(prefixes.size() == 1 ? fromCode : null);
     }
 
+    /** Opens a connection outside the pool. Returns null if the pool has not started or the next start uses another database. */
+    @Nullable Connection connectToSameDatabase(Binder binder) throws SQLException {
+        DataSource database = pool.isRunning() && hasSameDatabase(binder) ? findDatabase() : null;
+        return database == null ? null : database.getConnection(bindUsername(binder), bindPassword(binder));
+    }
+
     /** Opens and closes one connection outside the pool. */
     private void tryLogin(@Nullable DataSource database, Binder binder) {
         String username = bindUsername(binder);
@@ -127,8 +138,8 @@ final class PoolCredentials {
         try {
             database.getConnection(username, bindPassword(binder)).close();
         } catch (SQLException e) {
-            throw new IllegalArgumentException(prefixes.get(prefixes.size() - 1) + ": cannot log in as " + username
-                    + " with the new settings: " + e.getMessage());
+            throw new IllegalArgumentException(prefixes.get(prefixes.size() - 1) + ": cannot log in as "
+                    + Objects.toString(username, "the default user") + " with the new settings: " + e.getMessage());
         }
     }
 

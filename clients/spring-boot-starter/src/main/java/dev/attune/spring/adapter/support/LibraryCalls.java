@@ -16,7 +16,7 @@ import org.springframework.util.ReflectionUtils;
 public final class LibraryCalls {
     private LibraryCalls() {}
 
-    /** Calls the public method that accepts the arguments. Returns null if the method does, or if it is void. */
+    /** Calls the method that accepts the arguments, which can be private. Returns null if the method does, or if it is void. */
     public static @Nullable Object call(Object target, String method, @Nullable Object... arguments) {
         MethodInvoker invoker = new MethodInvoker();
         invoker.setTargetObject(target);

@@ -23,6 +23,7 @@ final class FlatKeys {
         private int keys;
         private long keyCharacters;
         private long valueCharacters;
+        private final TreeBudget tree = new TreeBudget();
     }
 
     private final Map<String, String> keys = new LinkedHashMap<>();
@@ -35,6 +36,11 @@ final class FlatKeys {
 
     FlatKeys(Size size) {
         this.size = size;
+    }
+
+    /** Counts a map or list, which needs memory when the document is edited or compared. */
+    void countContainer() {
+        size.tree.countContainers(1);
     }
 
     /** Adds a key that must be new. */

@@ -58,6 +58,7 @@ final class JsonDocument {
 
     // Recursion is bounded by the parser's nesting limit.
     private static void value(JsonParser parser, JsonToken token, String path, FlatKeys keys) throws IOException {
+        if (token.isStructStart()) keys.countContainer();
         if (token == JsonToken.START_OBJECT) {
             object(parser, path, keys);
         } else if (token == JsonToken.START_ARRAY) {

@@ -48,6 +48,7 @@ final class TomlDocument {
 
     /** The same as a tree. */
     static JsonNode tree(String text) {
+
         TomlRewriter rewritten = new TomlRewriter(text);
         try {
             return whole(MAPPER.readTree(rewritten.text()));

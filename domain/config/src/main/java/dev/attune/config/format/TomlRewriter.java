@@ -23,6 +23,8 @@ public final class TomlRewriter {
     private final BitSet inserted = new BitSet();
     private int copied;
     private int values;
+    // At most this many tables and arrays: each bracket, and each dot in a key, can start one.
+    private long containers;
     private boolean usesVersion11;
 
     TomlRewriter(String given) {
@@ -55,6 +57,7 @@ public final class TomlRewriter {
     String text() {
         // The parser builds its whole tree before any key is counted.
         if (values > FlatKeys.KEYS_MAX) throw FlatKeys.tooMany(new TextPosition(0, 0));
+        new TreeBudget().countContainers(containers);
         return out.toString();
     }
 
@@ -83,6 +86,7 @@ public final class TomlRewriter {
         if (c == '"' || c == '\'') return scanString(at, c);
         boolean isValue = previous == '=' || (!open.isEmpty() && !isInInlineTable());
         if (isWord(c)) return scanWord(at, isValue);
+        if (c == '[' || c == '{') containers++;
         if (isValue && (c == '[' || c == '{')) open.append(c);
         else if (!open.isEmpty() && (c == ']' || c == '}')) open.setLength(open.length() - 1);
         else if (c == ','
@@ -96,7 +100,10 @@ public final class TomlRewriter {
     private int scanWord(int at, boolean isValue) {
         int end = at;
         while (end < text.length() && isWord(text.charAt(end))) end++;
-        if (!isValue) return end;
+        if (!isValue) {
+            for (int i = at; i < end; i++) if (text.charAt(i) == '.') containers++;
+            return end;
+        }
         Matcher time = UNSUPPORTED_TIME.matcher(text).region(at, text.length());
         if (time.lookingAt()) {
             // As a string it keeps its spelling, like every date.

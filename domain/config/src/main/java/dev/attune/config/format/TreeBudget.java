@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 
-/** Limits the JSON trees of one document to a quarter of the heap. Dotted keys and profiles can make them far larger than the text. Not thread-safe. */
+/** Limits the trees of one document by the size of the heap. Dotted keys and profiles can make them far larger than the text. Not thread-safe. */
 final class TreeBudget {
-    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    // An edit or a comparison holds several trees at once, and a node needs 64 MiB for itself.
+    private static final long BYTES_MAX = Math.max(HEAP_BYTES / 2, HEAP_BYTES - (64 << 20)) / 8;
     private static final int CONTAINER_BYTES = 240;
     private static final int ENTRY_BYTES = 50;
 

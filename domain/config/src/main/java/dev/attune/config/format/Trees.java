@@ -26,9 +26,7 @@ final class Trees {
 
     static JsonNode json(String text) {
         try {
-            new TreeBudget()
-                    .countContainers(
-                            text.chars().filter(c -> c == '{' || c == '[').count());
+
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
             throw new InvalidDocumentException(0, 0, JsonDocument.firstLine(e.getOriginalMessage()));

@@ -63,6 +63,7 @@ final class XmlDocument {
     private static Element read(XMLStreamReader reader) throws XMLStreamException {
         List<Element> open = new ArrayList<>();
         int elements = 0;
+        TreeBudget budget = new TreeBudget();
         Element root = null;
         while (reader.hasNext()) {
             int event = reader.next();
@@ -76,6 +77,7 @@ final class XmlDocument {
                 if (++elements > ELEMENTS_MAX) throw place.invalid("elements: more than " + ELEMENTS_MAX);
                 if (open.size() >= Documents.DEPTH_MAX)
                     throw place.invalid("nesting: deeper than " + Documents.DEPTH_MAX);
+                budget.countContainers(1);
                 Element element = new Element(reader.getLocalName(), place);
                 for (int i = 0; i < reader.getAttributeCount(); i++)
                     element.attributes.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));

@@ -41,6 +41,7 @@ final class YamlDocument {
     private static final Resolver TAGS = new Resolver();
 
     private final FlatKeys keys;
+    private final TreeBudget budget = new TreeBudget();
     private final Function<ScalarNode, String> spelling;
     // Bounds the work of aliases of aliases, which FlatKeys alone would only see at the leaves.
     private int visitsLeft = 1_000_000;
@@ -108,6 +109,7 @@ final class YamlDocument {
 
     private JsonNode tree(Node node, int depth) {
         visit(node, depth);
+        if (!(node instanceof ScalarNode)) budget.countContainers(1);
         JsonNodeFactory nodes = JsonNodeFactory.instance;
         if (node instanceof MappingNode mapping) {
             ObjectNode object = nodes.objectNode();

@@ -1,6 +1,7 @@
 package dev.attune.config.format;
 
 import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.DocumentStartEvent;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.NodeEvent;
@@ -18,6 +19,7 @@ final class YamlStarts implements Parser {
     private int offset;
     private int start;
     private int nodes;
+    private final TreeBudget budget = new TreeBudget();
 
     YamlStarts(Parser parser, String text) {
         this.parser = parser;
@@ -52,6 +54,7 @@ final class YamlStarts implements Parser {
                     event.getStartMark().getLine() + 1,
                     1,
                     "more than " + NODES_MAX + " keys, values, lists and maps in one file");
+        if (event instanceof CollectionStartEvent) budget.countContainers(1);
         if (event instanceof DocumentStartEvent begins && begins.getExplicit()) start = offset(begins.getEndMark());
         return event;
     }

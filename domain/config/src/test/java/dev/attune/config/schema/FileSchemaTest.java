@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class FileSchemaTest {
@@ -98,6 +99,14 @@ final class FileSchemaTest {
 
         assertThatThrownBy(() -> schema("{}").check(Document.read("a.properties", Bytes.utf8(keys + profiles))))
                 .hasMessageContaining("fewer profiles");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.json,[", "a.toml,a=["})
+    void mapsWithoutKeys_countTowardsTheSizeOfTheTree(String file, String start) {
+        Bytes content = Bytes.utf8(start + "{},".repeat(690_000) + "1]");
+
+        assertThatThrownBy(() -> Document.read(file, content)).hasMessageContaining("ATTUNE_HEAP");
     }
 
     @Test

@@ -62,8 +62,9 @@ final class FlagCache {
         if (parsed != null) return parsed;
         synchronized (parsing) {
             parsed = find(digest);
-            if (parsed == null)
-                parsed = new Parsed(digest, FlagSet.parse(text, bucketing), (long) text.length() * WEIGHT);
+            if (parsed != null) return parsed;
+            FlagSet flags = FlagSet.parse(text, bucketing);
+            parsed = new Parsed(digest, flags, (long) text.length() * WEIGHT + flags.estimateInheritedBytes());
             recent.put(digest, parsed);
             return parsed;
         }

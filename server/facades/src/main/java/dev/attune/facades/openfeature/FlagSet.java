@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.http.Json;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.SoftCache;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -26,6 +29,7 @@ final class FlagSet {
 
     private static final String EVALUATORS = "$evaluators";
     private static final int SELECTIONS_MAX = 64;
+    private static final long METADATA_ENTRY_BYTES = 50;
 
     private final Supplier<String> text;
     private final JsonNode evaluators;
@@ -69,11 +73,27 @@ final class FlagSet {
         RuleLinker linker = new RuleLinker(file.path(EVALUATORS));
         SortedMap<String, Flag> flags = new TreeMap<>();
         JsonNode definitions = file.path("flags");
+        long limit = MemoryBudget.ofHeap().files().limit();
+        if (estimateInheritedBytes(metadata, definitions.size()) > limit)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The file's metadata is copied into each flag, which needs more than " + limit
+                            + " bytes, this node's limit (derived from ATTUNE_HEAP).");
         definitions.properties().forEach(each -> flags.put(each.getKey(), parse(each.getValue(), metadata, linker)));
         if (definitions.isArray())
             for (JsonNode each : definitions)
                 if (each.hasNonNull("key")) flags.put(each.get("key").asText(), parse(each, metadata, linker));
         return new FlagSet(() -> text, file.path(EVALUATORS), metadata, flags, bucketing);
+    }
+
+    /** Estimates the memory for the copies of the file's metadata in its flags and in their evaluations. */
+    long estimateInheritedBytes() {
+        return estimateInheritedBytes(metadata, flags.size());
+    }
+
+    private static long estimateInheritedBytes(JsonNode metadata, int flags) {
+        return flags
+                * (METADATA_ENTRY_BYTES * metadata.size() + metadata.toString().length());
     }
 
     private static Flag parse(JsonNode definition, JsonNode fileMetadata, RuleLinker linker) {

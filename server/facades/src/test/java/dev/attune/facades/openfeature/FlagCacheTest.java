@@ -8,6 +8,8 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class FlagCacheTest {
@@ -35,6 +37,17 @@ final class FlagCacheTest {
     @Test
     void fileAboveTheShare_isRefused() {
         assertThatThrownBy(() -> cache.parse(createFile(70_000))).hasMessageContainingAll("62500", "ATTUNE_HEAP");
+    }
+
+    @Test
+    void metadataThatMultipliesBeyondTheHeap_isRefused() {
+        String entries = IntStream.range(0, 20_000)
+                .mapToObj(i -> "\"k" + i + "\": 1")
+                .collect(Collectors.joining(",", "{", "}"));
+
+        assertThatThrownBy(() ->
+                        FlagSet.parse("{\"metadata\": " + entries + ", \"flags\": " + entries + "}", Bucketing.CURRENT))
+                .hasMessageContaining("copied into each flag");
     }
 
     private static ConfigUpdate createFile(int padding) {

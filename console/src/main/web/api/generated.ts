@@ -769,6 +769,8 @@ export interface components {
         FileProblem: {
             path: string;
             problem: string;
+            /** @description The error code with which the server refuses the file. */
+            code?: string;
         };
         FileResponse: {
             current: boolean;

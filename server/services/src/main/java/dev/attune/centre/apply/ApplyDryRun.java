@@ -19,6 +19,7 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.release.Draft;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
@@ -81,7 +82,11 @@ final class ApplyDryRun {
     }
 
     private void report(DesiredFile file, Throwable failure) {
-        problems.add(new FileProblem(file.path(), FilePreparer.describeRefusal(source.file(file.path()), failure)));
+        String code = Problems.unwrap(failure) instanceof AttuneException known
+                ? known.code().name()
+                : null;
+        problems.add(
+                new FileProblem(file.path(), FilePreparer.describeRefusal(source.file(file.path()), failure), code));
     }
 
     /** Checks again without the invalid files, on which others may depend, and halves a change that exceeds the limits. */

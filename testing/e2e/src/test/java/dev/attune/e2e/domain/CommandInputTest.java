@@ -63,6 +63,9 @@ final class CommandInputTest extends SharedNodeFixture {
         ok("import whole/app whole");
         assertThat(ok("get whole/app/a.properties")).contains("v=new");
 
+        ok("settings env frozen --freeze 2020-01-01T00:00:00Z..2099-01-01T00:00:00Z --reason test");
+        exits(1, "import frozen/app whole");
+
         put(
                 "whole/app/careful.policy",
                 "kind: RolloutPolicy\nmetadata: {name: careful, app: app}\nspec: {match: {keys: [w]}, stages: [1, 100%]}\n");

@@ -3,6 +3,7 @@ package dev.attune.cli.command.files;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.ValidChange;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.apply.PlannedFile;
@@ -11,6 +12,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +51,18 @@ final class FolderImportValidator {
         }
     }
 
+    /** Returns the code with which the release itself would fail, which decides the exit code. */
+    private static ErrorCode findCode(FileProblem problem) {
+        return Arrays.stream(ErrorCode.values())
+                .filter(each -> each.name().equals(problem.code()))
+                .findFirst()
+                .orElse(ErrorCode.INVALID_ARGUMENT);
+    }
+
     private static void requireAccepted(DryRunResponse result) {
         if (!result.problems().isEmpty())
             throw new AttuneException(
-                    ErrorCode.INVALID_ARGUMENT,
+                    findCode(result.problems().get(0)),
                     result.problems().stream()
                             .map(each -> each.path() + ": " + each.problem())
                             .collect(Collectors.joining("\n")));

@@ -106,8 +106,7 @@ class NextStartAcrossBeansTest {
             this.directory = directory;
         }
 
-        @AssertTrue
-        boolean isSmall() {
+        @AssertTrue boolean isSmall() {
             return size < 100;
         }
     }

@@ -79,8 +79,7 @@ class NextStartWithFrameworkTest {
 
         public void book(@Valid Seats seats) {}
 
-        @Max(10)
-        public int twice(int size) {
+        @Max(10) public int twice(int size) {
             return 2 * size;
         }
 
@@ -103,8 +102,7 @@ class NextStartWithFrameworkTest {
     @Validated
     @ConfigurationProperties("crm")
     static final class Crm {
-        @NotBlank
-        String key = "k";
+        @NotBlank String key = "k";
 
         public String getKey() {
             return key;

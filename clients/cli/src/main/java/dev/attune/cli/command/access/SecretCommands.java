@@ -26,7 +26,8 @@ public final class SecretCommands {
             mixinStandardHelpOptions = true,
             description = {
                 "Create and print an encryption key for secret values.",
-                "On every node, add the new key as the first line of the secret-keys file (in the data directory, chmod 600). Nodes load the new key within a second."
+                "On every node, append the new key to the secret-keys file (in the data directory, chmod 600). Nodes load the new key within a second."
+                        + " Nodes encrypt with the key on the first line, so move the new key there once all nodes have it."
                         + " Keep the old keys in the file, because nodes need them to decrypt existing secrets."
             })
     static final class NewKey implements Callable<Integer> {

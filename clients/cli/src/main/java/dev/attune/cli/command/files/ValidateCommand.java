@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Validate local files without a server, for example in CI.",
-            "Checks syntax, secret markers, schemas and feature flags. For a folder, it also checks imports and"
+            "Checks syntax, schemas, feature flags and the use of the {secret} prefix. For a folder, it also checks imports and"
                     + " references. Exits with code 2 if a file is not valid."
         })
 public final class ValidateCommand implements Callable<Integer> {

@@ -56,13 +56,13 @@ public final class TuneCommands {
                 step(
                         context,
                         "reject",
-                        "Reject a value that a tuning policy proposes. The policy temporarily avoids that value."));
+                        "Reject a value that a tuning policy proposes. The policy cannot propose the rejected value again for at least 10 minutes."));
         tune.addSubcommand(
                 "revert",
                 step(
                         context,
                         "revert",
-                        "Revert a tuning policy's change. The policy temporarily avoids the reverted value."));
+                        "Revert a tuning policy's change. The policy cannot repeat the change for at least 10 minutes."));
         tune.addSubcommand("pin", new TuneControlCommands.Pin(context));
         tune.addSubcommand("unpin", new TuneControlCommands.Unpin(context));
         tune.addSubcommand("pins", new TuneControlCommands.Pins(context));

@@ -182,7 +182,7 @@ final class TuneControlCommands {
     @Command(
             mixinStandardHelpOptions = true,
             description =
-                    "Resume a paused tuning policy. Also resumes a policy that fell back to recommend mode after failed changes.")
+                    "Resume a paused tuning policy. Also resumes a policy that Attune stopped because its changes failed.")
     static final class Resume implements Callable<Integer> {
         private final CommandContext context;
 

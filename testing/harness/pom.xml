@@ -17,5 +17,7 @@
     <!-- Only for dev.attune.harness.junit, whose users are tests. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>provided</scope></dependency>
+    <!-- Only for UnaryGrpcClient. -->
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><scope>provided</scope></dependency>
   </dependencies>
 </project>

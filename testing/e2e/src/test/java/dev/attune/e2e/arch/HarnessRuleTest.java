@@ -25,15 +25,12 @@ final class HarnessRuleTest {
     void httpRequests_areSentByTheHarness() throws IOException {
         assertThat(findClasses("HttpRequest\\s*\\.newBuilder|\\.openConnection\\(|\\.createHttpClient\\("))
                 .as("classes that send HTTP requests themselves; use RestClient")
-                // The overload tests control how each body is written and read.
-                .filteredOn(name -> !name.startsWith("dev.attune.e2e.overload."))
                 .containsExactlyInAnyOrder(
                         "dev.attune.harness.rest.RestClient",
+                        "dev.attune.harness.rest.UnaryGrpcClient",
                         // These tests close HTTP/2 connections and reset single streams.
                         "dev.attune.http.ConnectionCountTest",
-                        "dev.attune.http.SharedConnectionTest",
-                        // The JDK's HttpClient cannot read the trailers of etcd's errors.
-                        "dev.attune.e2e.differential.ComparedServer");
+                        "dev.attune.http.SharedConnectionTest");
     }
 
     private static List<String> findClasses(String regex) throws IOException {

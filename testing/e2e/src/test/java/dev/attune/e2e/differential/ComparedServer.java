@@ -4,19 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import java.io.BufferedReader;
+import dev.attune.harness.rest.BlockingResponse;
+import dev.attune.harness.rest.RestClient;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,8 +27,7 @@ final class ComparedServer {
     private static final Set<String> REVISION_FIELDS =
             Set.of("CreateIndex", "ModifyIndex", "create_revision", "mod_revision", "rev");
 
-    private final String url;
-    private final String authorization;
+    private final RestClient client;
     private final Map<String, String> labels = new HashMap<>(Map.of("0", "0"));
     private final Map<String, String> values = new HashMap<>();
     private int step;
@@ -43,8 +38,8 @@ final class ComparedServer {
     record Response(int statusCode, String body, Optional<String> index, Optional<String> location) {}
 
     ComparedServer(String url, String authorization) {
-        this.url = url;
-        this.authorization = authorization;
+        RestClient anonymous = RestClient.of(url);
+        this.client = authorization.isEmpty() ? anonymous : anonymous.withHeader("Authorization", authorization);
     }
 
     void beginStep() {
@@ -52,40 +47,21 @@ final class ComparedServer {
     }
 
     Response send(Call call) throws IOException {
-        HttpURLConnection connection = open(call);
-        int status = connection.getResponseCode();
-        try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            return new Response(
-                    status,
-                    body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8),
-                    Optional.ofNullable(connection.getHeaderField("X-Consul-Index")),
-                    Optional.ofNullable(connection.getHeaderField("Location")));
-        }
+        BlockingResponse response = open(call);
+        return new Response(response.statusCode(), response.readBody(), response.header("X-Consul-Index"), response.header("Location"));
     }
 
     /** Returns the lines of an endless response. The caller closes the stream. */
     Stream<String> stream(Call call) throws IOException {
-        HttpURLConnection connection = open(call);
-        return new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8))
-                .lines()
-                .onClose(connection::disconnect);
+        return open(call).readLines();
     }
 
-    // RestClient cannot read the trailers of etcd's errors.
-    private HttpURLConnection open(Call call) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection)
-                URI.create(url + resolve(call.path())).toURL().openConnection();
-        connection.setRequestMethod(call.method());
-        connection.setInstanceFollowRedirects(false);
-        connection.setReadTimeout((int) TimeUnit.MINUTES.toMillis(1));
-        if (!authorization.isEmpty()) connection.setRequestProperty("Authorization", authorization);
-        if (!call.body().isEmpty()) {
-            connection.setDoOutput(true);
-            connection
-                    .getOutputStream()
-                    .write(resolve(call.body()).replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-        }
-        return connection;
+    // etcd's errors have trailers, which only sendBlocking accepts.
+    private BlockingResponse open(Call call) throws IOException {
+        String path = resolve(call.path());
+        if (call.body().isEmpty()) return client.sendBlocking(call.method(), path);
+        byte[] body = resolve(call.body()).replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        return client.sendBlocking(call.method(), path, body);
     }
 
     private String resolve(String text) {

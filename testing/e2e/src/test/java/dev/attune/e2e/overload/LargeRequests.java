@@ -3,6 +3,7 @@ package dev.attune.e2e.overload;
 import static dev.attune.e2e.overload.NodeClient.API;
 import static dev.attune.e2e.overload.NodeClient.field;
 
+import dev.attune.harness.rest.BlockingResponse;
 import dev.attune.model.Bytes;
 import dev.attune.model.RequestId;
 import dev.attune.model.config.InstanceSpec;
@@ -12,7 +13,6 @@ import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Encoder;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ final class LargeRequests {
     private final int files;
 
     // Event streams that nobody reads, until the run ends.
-    private final ConcurrentLinkedQueue<HttpURLConnection> stalled = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<BlockingResponse> stalled = new ConcurrentLinkedQueue<>();
 
     /** Sends one request. {@code number} is random, and selects the application or key. */
     @FunctionalInterface
@@ -269,16 +269,15 @@ final class LargeRequests {
     }
 
     void closeStreams() throws IOException {
-        for (HttpURLConnection each = stalled.poll(); each != null; each = stalled.poll()) each.disconnect();
+        for (BlockingResponse each = stalled.poll(); each != null; each = stalled.poll()) each.disconnect();
     }
 
     private RequestOutcome stall(NodeClient node, String path) throws IOException, InterruptedException {
-        HttpURLConnection stream = node.connect(API, path);
-        int status = stream.getResponseCode();
+        BlockingResponse stream = node.open(API, "GET", path);
         stalled.add(stream);
-        HttpURLConnection oldest = stalled.size() > STALLED_MAX ? stalled.poll() : null;
+        BlockingResponse oldest = stalled.size() > STALLED_MAX ? stalled.poll() : null;
         if (oldest != null) oldest.disconnect();
-        return RequestOutcome.ofHttp(status, "");
+        return RequestOutcome.ofHttp(stream.statusCode(), "");
     }
 
     private static RequestOutcome fillAndRevokeLease(NodeClient node, int number)

@@ -8,10 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpVersion;
+import dev.attune.harness.rest.UnaryGrpcClient;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
@@ -57,17 +54,14 @@ class OverloadIT {
 
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final LargeRequests requests = new LargeRequests(APPLICATIONS, FILES, acknowledged);
-    private final Vertx vertx = Vertx.vertx();
-    // A field, because Vert.x closes a client that is garbage collected.
-    private final HttpClient http2 = vertx.createHttpClient(
-            new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
+    private final UnaryGrpcClient grpc = new UnaryGrpcClient();
 
     @TempDir
     Path directory;
 
     @AfterEach
     void closeClients() {
-        vertx.close().await();
+        grpc.close();
     }
 
     @Test
@@ -160,7 +154,7 @@ class OverloadIT {
         cluster.withArguments("--bootstrap-token-file", tokenFile.toString(), "--election-timeout-ms", "3000");
 
         return cluster.servers().stream()
-                .map(each -> new NodeClient(each, token, tokenFile, http2))
+                .map(each -> new NodeClient(each, token, tokenFile, grpc))
                 .toList();
     }
 

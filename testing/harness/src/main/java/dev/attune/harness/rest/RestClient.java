@@ -3,6 +3,9 @@ package dev.attune.harness.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -120,6 +124,28 @@ public final class RestClient {
     public CompletableFuture<HttpResponse<String>> sendAsync(String method, String path, String body) {
         HttpRequest request = buildRequest(method, path, toPublisher(body.getBytes(StandardCharsets.UTF_8)));
         return http.sendAsync(request, BodyHandlers.ofString());
+    }
+
+    /**
+     * Sends a request with a body in parts over a blocking socket, and returns when the response starts. Compared with {@code send}, this
+     * takes less CPU time, does not read ahead, and accepts a response with trailers. The timeout applies to each read.
+     */
+    public BlockingResponse sendBlocking(String method, String path, byte[]... body) throws IOException {
+        if (!http.equals(SHARED)) throw new IllegalStateException("sendBlocking does not support withTls or withHttp2");
+        var connection = (HttpURLConnection) URI.create(address + path).toURL().openConnection(Proxy.NO_PROXY);
+        connection.setRequestMethod(method);
+        connection.setInstanceFollowRedirects(false);
+        connection.setReadTimeout((int) timeout.toMillis());
+        headers.forEach(connection::setRequestProperty);
+        if (body.length > 0) {
+            connection.setDoOutput(true);
+            connection.setFixedLengthStreamingMode(
+                    Arrays.stream(body).mapToInt(part -> part.length).sum());
+            try (OutputStream out = connection.getOutputStream()) {
+                for (byte[] part : body) out.write(part);
+            }
+        }
+        return new BlockingResponse(connection);
     }
 
     /** Sends a request and returns the body of the response. Throws unless the status is 2xx. */

@@ -54,7 +54,7 @@ final class StalledClientMonitorTest {
         assertThat(memory.hasRoomOrWait(RESPONSE_BYTES, () -> {})).isFalse();
         // The monitor closes a channel through its first handler.
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter());
-        loop.register(channel).syncUninterruptibly();
+        channel.unsafe().register(loop, channel.voidPromise());
         StalledClientMonitor monitor = StalledClientMonitor.forConnection(memory, channel, () -> RESPONSE_BYTES);
         SlicedWriter.write(new byte[RESPONSE_BYTES], monitor, (slice, last) -> write(slice));
         monitor.start();

@@ -5,6 +5,7 @@ import static dev.attune.bench.PlainGrpc.field;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.attune.bench.PlainGrpc.Call;
+import dev.attune.harness.rest.LoadConnection;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import java.io.Closeable;
@@ -13,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -76,13 +78,14 @@ enum Dialect {
     }
 
     private static Reader http(InetSocketAddress address, String token, String method, String path) throws IOException {
-        PlainHttp http = new PlainHttp(address.getHostString() + ":" + address.getPort(), token);
-        byte[] request = http.request(method, path, "", new byte[0]);
+        LoadConnection http =
+                new LoadConnection(address.getHostString() + ":" + address.getPort(), Duration.ofSeconds(30));
+        byte[] request = http.encode(method, path, "Authorization: Bearer " + token, "Content-Length: 0");
         Step answer = () -> {
-            int status = http.answer();
+            int status = http.receive();
             if (status != 200) throw new IOException(path + ": " + status);
         };
-        return new Reader(() -> http.ask(request), answer, http::close);
+        return new Reader(() -> http.send(request), answer, http::close);
     }
 
     private static Reader grpc(InetSocketAddress address, Bytes opening, Call call) throws IOException {

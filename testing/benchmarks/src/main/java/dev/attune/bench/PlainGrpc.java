@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** As {@link PlainHttp}, for gRPC: as much of HTTP/2 as short questions need. One thread. */
+/** A minimal gRPC connection for generating load with short requests. Not thread-safe. */
 final class PlainGrpc implements Closeable {
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int DATA = 0;

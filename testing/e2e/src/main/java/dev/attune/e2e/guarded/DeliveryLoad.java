@@ -1,6 +1,8 @@
 package dev.attune.e2e.guarded;
 
+import dev.attune.harness.rest.LoadConnection;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +46,7 @@ public final class DeliveryLoad {
     private record Fleet(AtomicLong answered, AtomicLong failed) {}
 
     /** An instance, and connections to it on which nobody asks at the moment. */
-    private record Instance(Fleet fleet, int port, ConcurrentLinkedDeque<PlainConnection> idle) {}
+    private record Instance(Fleet fleet, int port, ConcurrentLinkedDeque<LoadConnection> idle) {}
 
     private record Arrival(long nanos, Instance instance) {}
 
@@ -101,14 +103,16 @@ public final class DeliveryLoad {
 
     private static void ask(Instance instance, String path) {
         boolean answered = false;
-        PlainConnection connection = instance.idle().pollLast();
-        while (connection != null && !connection.isFresh()) {
+        LoadConnection connection = instance.idle().pollLast();
+        while (connection != null && !connection.isReusable()) {
             drop(connection);
             connection = instance.idle().pollLast();
         }
         try {
-            if (connection == null) connection = new PlainConnection(instance.port());
-            answered = connection.get(path) == 200;
+            if (connection == null)
+                connection = new LoadConnection("127.0.0.1:" + instance.port(), Duration.ofSeconds(10));
+            connection.send(connection.encode("GET", path, "Accept: */*"));
+            answered = connection.receive() == 200;
             instance.idle().addLast(connection);
         } catch (IOException e) {
             System.err.println(instance.port() + ": " + e);
@@ -118,7 +122,7 @@ public final class DeliveryLoad {
         if (!answered) instance.fleet().failed().incrementAndGet();
     }
 
-    private static void drop(@Nullable PlainConnection connection) {
+    private static void drop(@Nullable LoadConnection connection) {
         try {
             if (connection != null) connection.close();
         } catch (IOException e) {

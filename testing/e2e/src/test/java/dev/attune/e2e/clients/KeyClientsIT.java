@@ -9,6 +9,7 @@ import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
+import dev.attune.harness.rest.RawHttp;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.ports.Ports;
 import java.nio.file.Path;

@@ -48,7 +48,11 @@ final class ComparedServer {
 
     Response send(Call call) throws IOException {
         BlockingResponse response = open(call);
-        return new Response(response.statusCode(), response.readBody(), response.header("X-Consul-Index"), response.header("Location"));
+        return new Response(
+                response.statusCode(),
+                response.readBody(),
+                response.header("X-Consul-Index"),
+                response.header("Location"));
     }
 
     /** Returns the lines of an endless response. The caller closes the stream. */

@@ -1,4 +1,4 @@
-/** An HTTP client for tests and benchmarks, and a server that records the requests it receives. */
+/** HTTP and gRPC clients for tests and benchmarks, and a server that records the requests it receives. */
 @NullMarked
 package dev.attune.harness.rest;
 

@@ -32,6 +32,10 @@ final class PropertiesBeanRegistry implements InstantiationAwareBeanPostProcesso
         this.reads = reads;
     }
 
+    KeyReadLog reads() {
+        return reads;
+    }
+
     @Override
     public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
         reads.beginBean(name, factory::isCurrentlyInCreation);

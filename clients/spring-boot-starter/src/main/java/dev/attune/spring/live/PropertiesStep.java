@@ -55,7 +55,7 @@ final class PropertiesStep implements ReleaseStep {
         this.recorder = recorder;
         this.settings = settings;
         this.binder = new ReleaseBinder(context);
-        this.startupRules = new StartupRules(context);
+        this.startupRules = new StartupRules(context, registry.reads());
         this.startupReads = new StartupReadAnalyzer(context.getBeanFactory());
         this.factory = context.getBeanFactory();
         this.usage = new BeanUsage(context.getBeanFactory());

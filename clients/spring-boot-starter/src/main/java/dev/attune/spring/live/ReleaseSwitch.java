@@ -105,6 +105,7 @@ public final class ReleaseSwitch
     public void onApplicationEvent(ApplicationReadyEvent event) {
         if (!context.equals(event.getApplicationContext())) return;
         started = true;
+        connection.reads().watchMainMethod();
         synchronized (lock) {
             participants.forEach(Participant::forecast);
         }

@@ -89,9 +89,9 @@ final class SimulationScope {
         return readers.getOrDefault(key, Set.of()).contains(reader);
     }
 
-    /** Returns whether a key, or a map or list that contains it, was read before the application context existed. */
-    boolean isReadBeforeContext(ConfigurationPropertyName key) {
-        return listWithParents(key).anyMatch(each -> isReadBy(KeyReader.EARLY, each));
+    /** Returns whether a reader looked up a key, or a map or list that contains the key. */
+    boolean isKeyOrParentReadBy(KeyReader reader, ConfigurationPropertyName key) {
+        return listWithParents(key).anyMatch(each -> isReadBy(reader, each));
     }
 
     /** Returns whether code that can be simulated is known to get a changed value. */

@@ -3,6 +3,7 @@ package dev.attune.spring.live;
 import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.pattern.parser.Parser;
 import ch.qos.logback.core.spi.ScanException;
+import dev.attune.spring.source.KeyReadLog;
 import dev.attune.spring.source.PropertyDiff;
 import dev.attune.spring.source.PropertyView;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.charset.Charset;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.text.SimpleDateFormat;
+import java.time.Duration;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +47,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class StartupRules {
     private static final String SERVER = "(management\\.)?server\\.";
+    private static final String LOGBACK = "ch.qos.logback.classic.Logger";
     private static final String HEALTH_REGISTRY = "healthContributorRegistry";
     // Every value of these keys that passes its type and its rule lets Spring Boot start.
     private static final Pattern FULLY_CHECKED = Pattern.compile(
@@ -65,8 +68,9 @@ final class StartupRules {
             "jcache", "javax.cache.Caching");
 
     private final ApplicationContext context;
+    private final MetadataTypeChecker declaredTypes;
 
-    /** Rules for keys that no properties bean binds. */
+    /** Rules for keys that no properties bean binds. A rule takes precedence over the type in Spring's metadata. */
     private final List<Rule<?>> environmentRules = List.of(
             converts("spring\\.main\\.bannermode", Banner.Mode.class),
             converts("spring\\.main\\.webapplicationtype", WebApplicationType.class),
@@ -76,8 +80,15 @@ final class StartupRules {
             converts(
                     "spring\\.main\\.(lazyinitialization|logstartupinfo|allowcircularreferences|keepalive"
                             + "|allowbeandefinitionoverriding|registershutdownhook)|spring\\.threads\\.virtual\\.enabled"
-                            + "|logging\\.registershutdownhook|management\\.(endpoint|health)\\.\\w+\\.enabled",
+                            + "|logging\\.registershutdownhook|management\\.(endpoint|health)\\.\\w+\\.enabled"
+                            + "|spring\\.cloud\\.decryptenvironmentpostprocessor\\.enabled",
                     Boolean.class),
+            converts("management\\.endpoint\\.\\w+\\.cache\\.timetolive", Duration.class),
+            requires(
+                    "spring\\.mandatoryfileencoding",
+                    "the JVM's file.encoding",
+                    name -> name.equalsIgnoreCase(System.getProperty("file.encoding"))),
+            requiresEach("logging\\.structured\\.json\\.customizer", "classes on the class path", this::isClass),
             requires(
                     "management\\.endpoint(\\.\\w+\\.access|s\\.access\\.\\w+)",
                     "none, read-only or unrestricted",
@@ -89,7 +100,7 @@ final class StartupRules {
             requires(
                     "logging\\.pattern\\.(console|file|level)",
                     "a Logback pattern",
-                    pattern -> !isClass("ch.qos.logback.classic.Logger") || LogbackSyntax.isValid(pattern)),
+                    pattern -> !isClass(LOGBACK) || LogbackSyntax.isValid(pattern)),
             requires(
                     "spring\\.profiles\\.(active|default|include)(\\[\\d+])?",
                     "profile names",
@@ -103,10 +114,9 @@ final class StartupRules {
                     "classes on the class path",
                     name -> !name.matches(".*\\.[A-Z]\\w*") || isClass(name)),
             requires(
-                    "logging\\.logback\\.rollingpolicy\\.(maxfilesize|totalsizecap)",
+                    "logging\\.(logback\\.rollingpolicy|file)\\.(max(file)?size|totalsizecap)",
                     "a size such as 10MB",
-                    size -> !(hasProperty("logging.file.name") || hasProperty("logging.file.path"))
-                            || size.matches("(?i)[+-]?\\d+\\s*([kmgt]?b)?s?")),
+                    size -> !isClass(LOGBACK) || size.matches("(?i)[+-]?\\d+\\s*([kmgt]?b)?s?")),
             requires("logging\\.config", "a file that exists", this::mayExist));
 
     /** Rules that apply only if a properties bean binds the key, which shows that the application has the component. */
@@ -233,7 +243,8 @@ final class StartupRules {
         }
     }
 
-    StartupRules(ApplicationContext context) {
+    StartupRules(ApplicationContext context, KeyReadLog reads) {
+        this.declaredTypes = new MetadataTypeChecker(context, reads);
         this.context = context;
     }
 
@@ -253,6 +264,8 @@ final class StartupRules {
                 diff.newValues().sources().forEach(source -> imports.check(key, new Binder(source)));
         for (ConfigurationPropertyName key : diff.changedNames()) {
             for (Rule<?> rule : environmentRules) if (rule.covers(key)) rule.check(key, values);
+            if (!boundKeys.contains(key) && environmentRules.stream().noneMatch(rule -> rule.covers(key)))
+                declaredTypes.check(key, values);
             for (Rule<?> rule : componentRules)
                 if (boundKeys.contains(key) && rule.covers(key) && !isDisabled(key.getParent(), values))
                     rule.check(key, values);

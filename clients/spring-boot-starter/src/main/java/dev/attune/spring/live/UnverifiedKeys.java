@@ -117,11 +117,13 @@ final class UnverifiedKeys {
                                         .toList());
             if (atStartup || KeyStatusResolver.isReadEarly(key))
                 add(List.of(key), "Spring Boot or a condition reads the key outside of any bean");
+            if (scope.isKeyOrParentReadBy(KeyReader.MAIN, key)) add(List.of(key), "the main method reads the key");
             if (change.mayAdd()) add(List.of(key), "a changed condition or profile may add beans that read the key");
         });
         add(
                 scope.diff.changedNames().stream()
-                        .filter(key -> scope.isReadBeforeContext(key) && !KeyStatusResolver.isReadEarly(key))
+                        .filter(key ->
+                                scope.isKeyOrParentReadBy(KeyReader.EARLY, key) && !KeyStatusResolver.isReadEarly(key))
                         .toList(),
                 "the key is read before the application context exists");
         add(scope.diff.findChangedDirectives(), "the next start loads other files");

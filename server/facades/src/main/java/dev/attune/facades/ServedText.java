@@ -2,6 +2,7 @@ package dev.attune.facades;
 
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
@@ -31,8 +32,8 @@ public final class ServedText {
         if (content.layers().isEmpty()) return TextFile.shown(text);
         FileLayer own = content.layers().get(0);
         if (own.replaced().isEmpty()) return TextFile.shown(text);
-        return TextFile.shown(
-                KeyEdits.mapped(Document.of(own), (key, value) -> escaped ? own.filled(value) : fill(own, value)));
+        return TextFile.shown(ParseMeter.exempt(() ->
+                KeyEdits.mapped(Document.of(own), (key, value) -> escaped ? own.filled(value) : fill(own, value))));
     }
 
     /** Returns a value of the layer with its secrets and references in place, without Attune's own escape for their dollar-braces. */

@@ -74,6 +74,11 @@ public final class Document {
         keys = syntax.hasKeys() ? Part.merged(parts) : null;
     }
 
+    private static Document parse(String file, Format format, Bytes bytes, boolean isNew) {
+        // Many callers keep only the keys.
+        return ParseMeter.measure(() -> new Document(file, format, bytes, isNew), Document::keys);
+    }
+
     private List<Part> whole(Map<String, String> all) {
         return List.of(new Part(all, 0, text.length()));
     }
@@ -101,7 +106,7 @@ public final class Document {
     /** Reads a new content in a declared format, as {@link #read(String, Bytes)} does. */
     public static Document read(String file, Format format, Bytes bytes) {
         try {
-            return new Document(file, format, bytes, true);
+            return parse(file, format, bytes, true);
         } catch (InvalidDocumentException e) {
             throw OddCharacters.named(e, TextFile.shown(bytes));
         }
@@ -118,7 +123,7 @@ public final class Document {
 
     /** Reads a stored content in a declared format, as {@link #stored(String, Bytes)} does. */
     public static Document stored(String file, Format format, Bytes bytes) {
-        return new Document(file, format, bytes, false);
+        return parse(file, format, bytes, false);
     }
 
     /**
@@ -174,7 +179,7 @@ public final class Document {
     /** Returns the {@link #documents} with YAML's booleans, such as an unquoted {@code on}, as {@code true} or {@code false}. */
     public List<Part> normalizeBooleans() {
         if (format != Format.YAML || values().stream().noneMatch(YamlScalar::isBooleanSynonym)) return parts;
-        return YamlDocument.parts(YamlDocument.read(text), YamlScalar::normalize);
+        return ParseMeter.measure(() -> YamlDocument.parts(YamlDocument.read(text), YamlScalar::normalize), all -> all);
     }
 
     /**
@@ -209,7 +214,7 @@ public final class Document {
      */
     public Map<String, JsonNode> trees() {
         Map<String, JsonNode> made = trees;
-        if (made == null) trees = made = structure.get();
+        if (made == null) trees = made = ParseMeter.measure(structure, all -> all);
         return made;
     }
 
@@ -219,6 +224,10 @@ public final class Document {
                 .filter(each -> each.keys != null && !each.values().isEmpty())
                 .map(Document::trees)
                 .toList();
+        return ParseMeter.measure(() -> merge(all), merged -> merged);
+    }
+
+    private static List<JsonNode> merge(List<Map<String, JsonNode>> all) {
         List<JsonNode> merged = new ArrayList<>();
         TreeBudget budget = new TreeBudget();
         for (String reader :

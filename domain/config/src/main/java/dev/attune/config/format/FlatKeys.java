@@ -15,14 +15,16 @@ final class FlatKeys {
     private static final int KEY_CHARACTERS_MAX = 10 << 20;
     private static final int VALUE_CHARACTERS_MAX = 8 << 20;
 
-    // With the default heap, this is above the sum of the two limits.
-    private static final long HEAP_CHARACTERS = Runtime.getRuntime().maxMemory() / 26;
+    // Two strings and a map entry.
+    private static final int KEY_BYTES = 130;
 
     /** What all documents of a file hold together. */
     static final class Size {
         private int keys;
         private long keyCharacters;
         private long valueCharacters;
+        // With the default heap, this is above the sum of the two fixed limits.
+        private final long charactersMax = ParseMeter.heapBytes() / 26;
         private final TreeBudget tree = new TreeBudget();
     }
 
@@ -69,11 +71,12 @@ final class FlatKeys {
         if (size.valueCharacters > VALUE_CHARACTERS_MAX)
             throw place.invalid("values: more than " + VALUE_CHARACTERS_MAX + " characters in one file");
         // The file is valid, so readers must not treat it as one without keys.
-        if (size.keyCharacters + size.valueCharacters > HEAP_CHARACTERS)
+        if (size.keyCharacters + size.valueCharacters > size.charactersMax)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
-                    "The keys and values of a file have more than " + HEAP_CHARACTERS
-                            + " characters, the limit for this heap size. Use less nesting, or raise ATTUNE_HEAP.");
+                    "The keys and values of a file have more than " + size.charactersMax
+                            + " characters. Use less nesting" + ParseMeter.describeHeapOption() + ".");
+        ParseMeter.count((long) KEY_BYTES + key.length() + value.length());
         keys.put(key, value);
     }
 

@@ -6,22 +6,28 @@ import dev.attune.model.ErrorCode;
 
 /** Limits the trees of one document by the size of the heap. Dotted keys and profiles can make them far larger than the text. Not thread-safe. */
 final class TreeBudget {
-    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-    // An edit or a comparison holds several trees at once, and a node needs 64 MiB for itself.
-    private static final long BYTES_MAX = Math.max(HEAP_BYTES / 2, HEAP_BYTES - (64 << 20)) / 8;
+
     private static final int CONTAINER_BYTES = 240;
     private static final int ENTRY_BYTES = 50;
 
+    // An edit or a comparison holds several trees at once, and a node needs 64 MiB for itself.
+    private final long bytesMax = Math.max(ParseMeter.heapBytes() / 2, ParseMeter.heapBytes() - (64 << 20)) / 8;
     private long bytes;
 
     /** Counts maps or lists that are about to be created, or fails with {@code TOO_LARGE}. */
     void countContainers(long count) {
-        bytes += count * CONTAINER_BYTES;
-        if (bytes > BYTES_MAX)
+        add(count * CONTAINER_BYTES);
+    }
+
+    private void add(long more) {
+        bytes += more;
+        if (bytes > bytesMax)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
-                    "The structure of the file needs more than " + BYTES_MAX
-                            + " bytes, the limit for this heap size. Use less nesting or fewer profiles, or raise ATTUNE_HEAP.");
+                    "The structure of the file needs more than " + bytesMax
+                            + " bytes of memory. Use less nesting or fewer profiles" + ParseMeter.describeHeapOption()
+                            + ".");
+        ParseMeter.count(more);
     }
 
     /** Returns a deep copy, after counting it. */
@@ -32,8 +38,7 @@ final class TreeBudget {
 
     private void count(JsonNode node) {
         if (!node.isContainerNode()) return;
-        bytes += (long) ENTRY_BYTES * node.size();
-        countContainers(1);
+        add(CONTAINER_BYTES + (long) ENTRY_BYTES * node.size());
         node.forEach(this::count);
     }
 }

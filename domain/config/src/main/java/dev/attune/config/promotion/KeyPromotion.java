@@ -165,6 +165,7 @@ public final class KeyPromotion {
             for (String id : changed) verifyShape(id, actual.get(id), structure);
             return result;
         } catch (AttuneException e) {
+            if (e.code() == ErrorCode.OVERLOADED) throw e;
             // If no value of the target has to stay, the source itself is a correct result.
             if (equalsSource(wanted, changed)) return source;
             throw e;
@@ -226,6 +227,7 @@ public final class KeyPromotion {
             try {
                 result = applyEdit(result, edit, wanted);
             } catch (AttuneException e) {
+                if (e.code() == ErrorCode.OVERLOADED) throw e;
                 postponed.add(edit);
             }
         for (KeyEdit edit : postponed) result = applyEdit(result, edit, wanted);

@@ -6,7 +6,6 @@ import com.google.re2j.PatternSyntaxException;
 import com.networknt.schema.DefaultJsonMetaSchemaFactory;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonMetaSchema;
-import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaException;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.PathType;
@@ -44,19 +43,18 @@ public final class FileSchema {
                     .metaSchemaFactory((iri, factory, config) -> ViolationLimiter.limit(
                             DefaultJsonMetaSchemaFactory.getInstance().getMetaSchema(iri, factory, config))));
 
-    private static final JsonSchema META = JsonSchemaFactory.getInstance(
+    private static final CompiledSchema META = new CompiledSchema(() -> JsonSchemaFactory.getInstance(
                     SpecVersion.VersionFlag.V202012,
                     builder -> builder.metaSchema(ViolationLimiter.limit(JsonMetaSchema.getV202012())))
-            .getSchema(SchemaLocation.of(SchemaId.V202012), config(false));
+            .getSchema(SchemaLocation.of(SchemaId.V202012), config(false)));
 
-    private final JsonSchema strict;
-    private final JsonSchema loose;
+    private final CompiledSchema strict;
+    private final CompiledSchema loose;
     private final boolean usesUnevaluated;
 
-    private FileSchema(JsonSchema strict, JsonSchema loose) {
-        this.strict = strict;
-        this.loose = loose;
-        JsonNode source = strict.getSchemaNode();
+    private FileSchema(JsonNode source) {
+        this.strict = new CompiledSchema(() -> FACTORY.getSchema(source, config(false)));
+        this.loose = new CompiledSchema(() -> FACTORY.getSchema(source, config(true)));
         this.usesUnevaluated =
                 source.findValue("unevaluatedProperties") != null || source.findValue("unevaluatedItems") != null;
     }
@@ -78,15 +76,15 @@ public final class FileSchema {
      */
     public static FileSchema of(Document document) {
         try {
-            SchemaBudget.reset();
-            JsonNode node = document.tree();
-            Set<ValidationMessage> problems = META.validate(document.text(), InputFormat.JSON);
-            if (!problems.isEmpty()) throw invalid("schema", problems);
-            JsonSchema strict = FACTORY.getSchema(node, config(false));
-            JsonSchema loose = FACTORY.getSchema(node, config(true));
-            strict.initializeValidators();
 
-            return new FileSchema(strict, loose);
+            JsonNode node = document.tree();
+            Set<ValidationMessage> problems = META.apply(meta -> meta.validate(document.text(), InputFormat.JSON));
+            if (!problems.isEmpty()) throw invalid("schema", problems);
+            FileSchema schema = new FileSchema(node);
+            return schema.strict.apply(compiled -> {
+                compiled.initializeValidators();
+                return schema;
+            });
         } catch (JsonSchemaException | PatternSyntaxException | IllegalArgumentException e) {
             throw new InvalidDocumentException(0, 0, "schema: " + firstLine(String.valueOf(e.getMessage())));
         }
@@ -154,9 +152,9 @@ public final class FileSchema {
 
     private Set<ValidationMessage> validate(JsonNode tree, boolean untyped) {
         try {
-            SchemaBudget.reset();
-            JsonSchema schema = untyped ? loose : strict;
-            return new LinkedHashSet<>(schema.validate(new BoundedValidationContext(schema, usesUnevaluated), tree));
+            return (untyped ? loose : strict)
+                    .apply(schema -> new LinkedHashSet<>(
+                            schema.validate(new BoundedValidationContext(schema, usesUnevaluated), tree)));
         } catch (JsonSchemaException e) {
             throw new InvalidDocumentException(0, 0, "schema: " + firstLine(String.valueOf(e.getMessage())));
         } catch (StackOverflowError e) {

@@ -2,14 +2,16 @@ package dev.attune.config.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.JsonSchemaException;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.model.text.RegexSize;
+import java.util.function.Supplier;
 
 /**
  * Limits what the library compiles during one call to a quarter of the heap. It compiles a subschema again for each path of references
  * that leads to it. Its callbacks get no context of the call, so the count belongs to the thread.
  */
 final class SchemaBudget {
-    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+
     private static final int KEYWORD_BYTES = 400;
     private static final int SUBSCHEMA_BYTES = 250;
     private static final int INSTRUCTION_BYTES = 80;
@@ -17,9 +19,15 @@ final class SchemaBudget {
 
     private SchemaBudget() {}
 
-    /** Starts the count for a compilation or validation on this thread. */
-    static void reset() {
+    /** Runs a compilation or validation, and counts what the library compiles meanwhile. */
+    static <T> T measure(Supplier<T> call) {
         USED.remove();
+        return ParseMeter.measure(call, result -> null);
+    }
+
+    /** Returns what the last call on this thread compiled. */
+    static long usedBytes() {
+        return USED.get();
     }
 
     static void countKeyword(JsonNode value) {
@@ -32,9 +40,11 @@ final class SchemaBudget {
 
     private static void count(long bytes) {
         USED.set(USED.get() + bytes);
-        if (USED.get() > BYTES_MAX)
+        long max = ParseMeter.heapBytes() / 4;
+        if (USED.get() > max)
             throw new JsonSchemaException(
-                    "needs more than " + BYTES_MAX
-                            + " bytes with its references and patterns expanded (expected: a smaller schema, or a larger ATTUNE_HEAP)");
+                    "needs more than " + max + " bytes with its references and patterns expanded; use a smaller schema"
+                            + ParseMeter.describeHeapOption());
+        ParseMeter.count(bytes);
     }
 }

@@ -85,7 +85,8 @@ final class FileSchemaTest {
                 .collect(Collectors.joining());
         assertThatThrownBy(() -> schema("{\"$ref\": \"#/$defs/t0\", \"$defs\": {" + levels + "\"t30\": {\"examples\": ["
                         + "0,".repeat(2_000) + "0]}}}"))
-                .hasMessageContaining("ATTUNE_HEAP");
+                .hasMessageContaining("use a smaller schema")
+                .hasMessageNotContaining("ATTUNE_HEAP");
     }
 
     @Test
@@ -106,7 +107,7 @@ final class FileSchemaTest {
     void mapsWithoutKeys_countTowardsTheSizeOfTheTree(String file, String start) {
         Bytes content = Bytes.utf8(start + "{},".repeat(690_000) + "1]");
 
-        assertThatThrownBy(() -> Document.read(file, content)).hasMessageContaining("ATTUNE_HEAP");
+        assertThatThrownBy(() -> Document.read(file, content)).hasMessageContaining("Use less nesting");
     }
 
     @Test

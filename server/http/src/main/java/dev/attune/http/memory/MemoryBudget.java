@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Divides the heap that the key index leaves free into shares. The shares add up to less than the whole, so that the garbage collector
- * has space to work in. Thread-safe.
+ * Divides the heap that the key index leaves free into shares. Most of them count generous multiples of what they hold, which leaves the garbage
+ * collector space to work in. Thread-safe.
  */
 public final class MemoryBudget {
     /** A read is counted at this multiple of its size, for the copies that encoding the response makes. */
@@ -19,6 +19,8 @@ public final class MemoryBudget {
 
     // The state file's cache, recent history, the log's buffers and an idle node.
     private static final long FIXED_BYTES = 64L << 20;
+    // An edit holds several versions of a file.
+    private static final long DOCUMENT_BYTES_MIN = 28L << 20;
 
     private final MemoryShare requests;
     private final MemoryShare parsing;
@@ -27,6 +29,7 @@ public final class MemoryBudget {
     private final MemoryShare files;
     private final MemoryShare updates;
     private final MemoryShare signals;
+    private final MemoryShare documents;
     private final BulkRequestQueue bulkRequests;
 
     /** @param bytes returns the size of the budget, which may change */
@@ -38,6 +41,8 @@ public final class MemoryBudget {
         files = share("files", bytes, 20);
         updates = share("updates", bytes, 2);
         signals = share("signals", bytes, 15);
+        List<MemoryShare> fixed = List.of(requests, parsing, writes, responses, files, updates, signals);
+        documents = new MemoryShare("documents", () -> calculateRemainder(bytes.getAsLong(), fixed));
         bulkRequests = new BulkRequestQueue(bytes);
     }
 
@@ -54,6 +59,12 @@ public final class MemoryBudget {
 
     private static MemoryShare share(String name, LongSupplier bytes, int percent) {
         return new MemoryShare(name, () -> bytes.getAsLong() / 100 * percent);
+    }
+
+    /** Returns what the other shares leave unused, up to a quarter of the budget. */
+    private static long calculateRemainder(long budget, List<MemoryShare> others) {
+        long unused = budget - others.stream().mapToLong(MemoryShare::used).sum();
+        return Math.max(DOCUMENT_BYTES_MIN, Math.min(budget / 4, unused));
     }
 
     /** Request bodies and gRPC messages, from their first byte to their response. */
@@ -91,6 +102,11 @@ public final class MemoryBudget {
         return signals;
     }
 
+    /** The files that requests parse, and the schemas that they compile. */
+    public MemoryShare documents() {
+        return documents;
+    }
+
     public BulkRequestQueue bulkRequests() {
         return bulkRequests;
     }
@@ -101,6 +117,6 @@ public final class MemoryBudget {
     }
 
     public List<MemoryShare> shares() {
-        return List.of(requests, parsing, writes, responses, files, updates, signals);
+        return List.of(requests, parsing, writes, responses, files, updates, signals, documents);
     }
 }

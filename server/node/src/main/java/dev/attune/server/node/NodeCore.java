@@ -5,6 +5,7 @@ import dev.attune.centre.cluster.Member;
 import dev.attune.centre.cluster.MemberHealth;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.LeaseTracker;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.MembershipChange;
@@ -27,6 +28,7 @@ import dev.attune.server.membership.PeerView;
 import dev.attune.server.membership.ReplicatedCluster;
 import dev.attune.server.session.SessionServices;
 import dev.attune.server.state.DiskReclaim;
+import dev.attune.server.state.DocumentMemory;
 import dev.attune.server.state.FullDiskMonitor;
 import dev.attune.server.state.FullDiskRule;
 import dev.attune.server.state.FullHeapRule;
@@ -63,6 +65,7 @@ public final class NodeCore implements AutoCloseable {
     private final StateHost host;
     private final ReplicatedLog log;
     private final NodeThreads threads;
+    private final DocumentMemory documents;
     private final WatchLoop watches;
     private final ReplicatedKeyspace keyspace;
     private final NodeLeases leases;
@@ -109,6 +112,7 @@ public final class NodeCore implements AutoCloseable {
         disk = parts.directory().toFile();
         host = new StateHost(parts.store());
         threads = new NodeThreads(self.value());
+        documents = new DocumentMemory(host.memory().documents(), NodeThreads::isCongested);
         watches = new WatchLoop(host, self.value(), parts.onFatal());
         RevisionWaiters waiters = new RevisionWaiters();
         LeaseClock clock = new LeaseClock(System::nanoTime, () -> host.inspect(Store::leases));
@@ -164,6 +168,8 @@ public final class NodeCore implements AutoCloseable {
     }
 
     private void startBackgroundWork(Parts parts) {
+        ParseMeter.install(documents);
+        threads.timer().scheduleWithFixedDelay(documents::releaseCollected, 1, 1, TimeUnit.SECONDS);
         if (parts.replica())
             threads.timer()
                     .scheduleWithFixedDelay(replica::probe, 0, ReplicaMonitor.PROBE_MILLIS, TimeUnit.MILLISECONDS);
@@ -370,6 +376,7 @@ public final class NodeCore implements AutoCloseable {
         threads.close();
         log.close();
         host.close();
+        ParseMeter.uninstall(documents);
     }
 
     private final class Answers implements PeerCalls.Answers {

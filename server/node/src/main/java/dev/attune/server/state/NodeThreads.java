@@ -1,11 +1,15 @@
 package dev.attune.server.state;
 
 import io.vertx.core.Context;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
@@ -25,8 +29,8 @@ public final class NodeThreads implements AutoCloseable {
         Runtime jvm = Runtime.getRuntime();
         // A thread can need many megabytes to parse even a small file.
         int count = (int) Math.max(2, Math.min(jvm.availableProcessors() / 2, jvm.maxMemory() / (80 << 20)));
-        readers = Executors.newFixedThreadPool(count, factory("attune-read-" + node, SharedThread::new));
-        workers = Executors.newFixedThreadPool(count, factory("attune-work-" + node, SharedThread::new));
+        readers = createSharedPool("attune-read-" + node, count);
+        workers = createSharedPool("attune-work-" + node, count);
     }
 
     /** Short periodic work; must not block. */
@@ -49,6 +53,13 @@ public final class NodeThreads implements AutoCloseable {
         return Thread.currentThread() instanceof SharedThread || Context.isOnEventLoopThread();
     }
 
+    /** Returns whether the calling thread serves small requests, and a task has been waiting for it for more than a second. */
+    public static boolean isCongested() {
+        return Thread.currentThread() instanceof SharedThread thread
+                && thread.queue.peek() instanceof QueuedTask oldest
+                && System.nanoTime() - oldest.sinceNanos > TimeUnit.SECONDS.toNanos(1);
+    }
+
     /** Returns the thread for long work that blocks, such as backups. */
     public ScheduledExecutorService backups() {
         return backups;
@@ -61,6 +72,17 @@ public final class NodeThreads implements AutoCloseable {
         timer.shutdown();
         readers.shutdown();
         workers.shutdown();
+    }
+
+    private static ExecutorService createSharedPool(String name, int count) {
+        BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
+        ThreadFactory threads = factory(name, (work, threadName) -> new SharedThread(work, threadName, queue));
+        return new ThreadPoolExecutor(count, count, 0, TimeUnit.SECONDS, queue, threads) {
+            @Override
+            public void execute(Runnable task) {
+                super.execute(new QueuedTask(task, System.nanoTime()));
+            }
+        };
     }
 
     private static ThreadFactory factory(String name) {
@@ -76,9 +98,19 @@ public final class NodeThreads implements AutoCloseable {
         };
     }
 
+    private record QueuedTask(Runnable task, long sinceNanos) implements Runnable {
+        @Override
+        public void run() {
+            task.run();
+        }
+    }
+
     private static final class SharedThread extends Thread {
-        SharedThread(Runnable work, String name) {
+        private final BlockingQueue<Runnable> queue;
+
+        SharedThread(Runnable work, String name, BlockingQueue<Runnable> queue) {
             super(work, name);
+            this.queue = queue;
         }
     }
 }

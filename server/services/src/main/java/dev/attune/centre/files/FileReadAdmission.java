@@ -53,6 +53,11 @@ public final class FileReadAdmission {
         });
     }
 
+    /** Admits a request that parses the current release of one file, as {@link #admit} does. */
+    CompletableFuture<Void> admitFile(Coordinate file) {
+        return admit(KeyRange.key(FileKeys.pointer(file)));
+    }
+
     /**
      * Fails with {@code OVERLOADED} if the files are large and the node is behind with large contents.
      *

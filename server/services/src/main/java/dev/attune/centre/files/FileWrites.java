@@ -367,7 +367,10 @@ public final class FileWrites {
 
     /** Sets or removes one key and releases the text. Order and comments stay. */
     CompletableFuture<PublishResult> edit(Coordinate file, KeyEdit edit, Draft draft) {
-        return change(file, snapshot -> readRelease(snapshot, snapshot.present().stable())
+        return change(file, snapshot -> new FileReadAdmission(reads)
+                .admitFile(file)
+                .thenCompose(
+                        admitted -> readRelease(snapshot, snapshot.present().stable()))
                 .thenCompose(now -> {
                     Document old = Document.stored(
                             file.file(), snapshot.format(), now.release().text());

@@ -35,17 +35,20 @@ final class TextCheck {
 
     /** @param base the release that the text was made from; 0 for none */
     CompletableFuture<CheckResult> of(Coordinate file, Bytes given, long base) {
-        return writes.runOnWorker(() -> writes.snapshot(file).thenCompose(snapshot -> {
-            long current = snapshot.pointer().map(Pointer::stable).orElse(0L);
-            return keys(snapshot, current).thenCompose(now -> keys(snapshot, base == 0 ? current : base)
-                    .thenCompose(before -> valid(snapshot, given)
-                            .thenCombineAsync(
-                                    writes.readCurrentContent(snapshot),
-                                    (valid, content) -> checked(snapshot, now, before, valid, content),
-                                    writes.workers())
-                            .handle((result, failure) ->
-                                    failure == null ? result : refused(snapshot, Problems.unwrap(failure)))));
-        }));
+        return writes.runOnWorker(() -> new FileReadAdmission(writes.keyspaceClient())
+                .admitFile(file)
+                .thenCompose(admitted -> writes.snapshot(file))
+                .thenCompose(snapshot -> {
+                    long current = snapshot.pointer().map(Pointer::stable).orElse(0L);
+                    return keys(snapshot, current).thenCompose(now -> keys(snapshot, base == 0 ? current : base)
+                            .thenCompose(before -> valid(snapshot, given)
+                                    .thenCombineAsync(
+                                            writes.readCurrentContent(snapshot),
+                                            (valid, content) -> checked(snapshot, now, before, valid, content),
+                                            writes.workers())
+                                    .handle((result, failure) ->
+                                            failure == null ? result : refused(snapshot, Problems.unwrap(failure)))));
+                }));
     }
 
     private CompletableFuture<Map<String, String>> keys(FileSnapshot snapshot, long release) {

@@ -10,6 +10,7 @@ import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.TextPosition;
 import dev.attune.model.AttuneException;
@@ -147,8 +148,8 @@ public final class Secrets {
         if (!text.contains(ENCRYPTED_START)) return content;
         if (!format.hasKeys() || SecretSyntax.isEncryptedFile(Documents.decode(content)))
             return rewrite(content, replacement);
-        return KeyEdits.mapped(
-                Document.stored(file.file(), format, content), (key, value) -> replace(value, replacement));
+        return ParseMeter.exempt(() -> KeyEdits.mapped(
+                Document.stored(file.file(), format, content), (key, value) -> replace(value, replacement)));
     }
 
     /** Replaces encrypted values in the raw text, and keeps the encoding. */

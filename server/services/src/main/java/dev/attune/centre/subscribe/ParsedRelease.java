@@ -3,6 +3,7 @@ package dev.attune.centre.subscribe;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.Layer;
@@ -66,7 +67,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
 
     private static @Nullable Document document(Coordinate file, StoredRelease stored) {
         try {
-            return stored.parse(file.file());
+            return ParseMeter.exempt(() -> stored.parse(file.file()));
         } catch (InvalidDocumentException e) {
             // Written before the present rules: the text is the truth, the keys only an index of it.
             return null;

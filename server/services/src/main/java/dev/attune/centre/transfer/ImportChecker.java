@@ -89,6 +89,7 @@ public final class ImportChecker {
             secrets.encrypt(file, given);
             return new Seen(file, given, secrets.reencryptFrom(from, file, given, caller.rights()), null);
         } catch (AttuneException e) {
+            if (e.code() == ErrorCode.OVERLOADED) throw e;
             return new Seen(file, given, given, e.getMessage());
         }
     }
@@ -167,6 +168,7 @@ public final class ImportChecker {
                     && secrets.decryptForChecks(seen.file, current)
                             .equals(secrets.decryptForChecks(seen.file, encrypted));
         } catch (AttuneException e) {
+            if (e.code() == ErrorCode.OVERLOADED) throw e;
             return false;
         }
     }

@@ -1,0 +1,21 @@
+package dev.attune.config.format;
+
+import org.jspecify.annotations.Nullable;
+
+/** The memory that all parsers of a process share. A node provides it through {@link ParseMeter#install}. */
+public interface ParseMemory {
+    /** Returns the heap size from which the limits of a single file are derived. */
+    long heapBytes();
+
+    /** Opens the account of one operation. */
+    Account open();
+
+    /** The memory of one operation. Used by one thread. */
+    interface Account {
+        /** Counts memory that is about to be allocated, or fails with {@code OVERLOADED}. */
+        void add(long bytes);
+
+        /** @param result the memory stays counted while this object is reachable; null releases it at once */
+        void close(@Nullable Object result);
+    }
+}

@@ -54,8 +54,7 @@ public final class ParseMeter implements AutoCloseable {
      */
     public static <T> T measure(Supplier<T> operation, Function<T, @Nullable Object> retained) {
         ParseMemory shared = memory;
-        ParseMeter outer = CURRENT.get();
-        if (shared == null || (outer != null && outer.account == null)) return operation.get();
+        if (shared == null || isExempt()) return operation.get();
 
         try (ParseMeter meter = new ParseMeter(shared.open())) {
             T value = meter.run(operation);
@@ -69,6 +68,11 @@ public final class ParseMeter implements AutoCloseable {
         try (ParseMeter meter = new ParseMeter(null)) {
             return meter.run(operations);
         }
+    }
+
+    static boolean isExempt() {
+        ParseMeter meter = CURRENT.get();
+        return meter != null && meter.account == null;
     }
 
     /** Counts memory that the current operation is about to allocate. */

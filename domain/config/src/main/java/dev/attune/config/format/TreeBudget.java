@@ -10,9 +10,16 @@ final class TreeBudget {
     private static final int CONTAINER_BYTES = 240;
     private static final int ENTRY_BYTES = 50;
 
-    // An edit or a comparison holds several trees at once, and a node needs 64 MiB for itself.
-    private final long bytesMax = Math.max(ParseMeter.heapBytes() / 2, ParseMeter.heapBytes() - (64 << 20)) / 8;
+    private final long bytesMax = calculateLimit();
     private long bytes;
+
+    private static long calculateLimit() {
+        long heap = ParseMeter.heapBytes();
+        // A node needs 64 MiB for itself.
+        long available = Math.max(heap / 2, heap - (64 << 20));
+        // With the default heap, any stored file can be delivered. An edit or a comparison holds several trees at once.
+        return ParseMeter.isExempt() ? available / 5 * 3 : available / 8;
+    }
 
     /** Counts maps or lists that are about to be created, or fails with {@code TOO_LARGE}. */
     void countContainers(long count) {

@@ -1,0 +1,114 @@
+package dev.attune.e2e.overload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.attune.harness.node.ServerCluster;
+import dev.attune.harness.node.ServerProcess;
+import dev.attune.harness.rest.RestClient;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Small requests that need much memory for parsing, on a node with the default heap and the threads of a 16-core machine. */
+@Timeout(600)
+final class ParsingLoadIT {
+    private static final String APPS = "/api/v1/envs/prod/apps/";
+    private static final String FILES = APPS + "orders/files/";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void concurrentParsing_endsNoNode() throws Exception {
+        try (ServerCluster cluster = prepare()) {
+            RestClient api = start(cluster, "512m");
+            api.call(
+                    "PUT",
+                    FILES + "aliases.yaml",
+                    "a: &a [" + "1,".repeat(199) + "1]\n" + "k".repeat(190) + ": [" + "*a,".repeat(240) + "1]");
+            api.call("PUT", FILES + "plain.properties", join(11_000, i -> "key" + i + "=1\n"));
+            String levels = join(
+                    30,
+                    i -> "\"t" + i
+                            + "\": {\"properties\": {\"a\": REF, \"b\": REF}},"
+                                    .replace("REF", "{\"$ref\": \"#/$defs/t" + (i + 1) + "\"}"));
+
+            flood(
+                    api,
+                    12,
+                    "PUT",
+                    FILES + "s.schema.json",
+                    "{\"$ref\": \"#/$defs/t0\", \"$defs\": {" + levels + "\"t30\": {}}}");
+            flood(api, 60, "POST", FILES + "aliases.yaml/check", "a: 1");
+            flood(api, 400, "POST", FILES + "plain.properties/check", "a=1");
+
+            assertThat(api.call("GET", "/metrics", ""))
+                    .containsPattern("attune_memory_refused_total.share=\"documents\". [1-9]");
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            api.send("PUT", FILES + "aliases.yaml/keys/z", "1").statusCode() < 300);
+        }
+    }
+
+    @Test
+    void storedFileAboveTheLimitForNewFiles_isDeliveredAndCanBeReplaced() throws Exception {
+        String content = "size = 7\nlist = [" + "{},".repeat(400_000) + "{}]";
+        try (ServerCluster cluster = prepare()) {
+            start(cluster, "1g").call("PUT", FILES + "wide.toml", content);
+            cluster.servers().get(0).kill();
+            RestClient api = start(cluster, "512m");
+
+            assertThat(api.send("PUT", FILES + "copy.toml", content).body()).contains("TOO_LARGE", "ATTUNE_HEAP");
+            assertThat(api.withHeader("Accept", "text/plain").call("GET", FILES + "wide.toml", ""))
+                    .isEqualTo(content);
+            assertThat(readSize(api)).isEqualTo("7");
+            api.call("PUT", FILES + "wide.toml", "size = 8");
+            assertThat(readSize(api)).isEqualTo("8");
+        }
+    }
+
+    private static String readSize(RestClient api) throws Exception {
+        return api.json("GET", APPS + "orders/effective", "").findValue("value").asText();
+    }
+
+    /** Sends the requests at once. Each must get a response. */
+    private static void flood(RestClient api, int count, String method, String path, String body) {
+        var responses = IntStream.range(0, count)
+                .mapToObj(i -> api.sendAsync(method, path, body))
+                .toList();
+        for (var each : responses) {
+            HttpResponse<String> response = each.join();
+            assertThat(response.statusCode()).as(response.body()).isIn(200, 400, 429, 503);
+        }
+    }
+
+    private static String join(int count, IntFunction<String> element) {
+        return IntStream.range(0, count).mapToObj(element).collect(Collectors.joining());
+    }
+
+    private ServerCluster prepare() {
+        ServerProcess.JvmSetup usual = ServerProcess.JvmSetup.forTests();
+        List<String> options = new ArrayList<>(usual.options());
+        options.addAll(List.of("-XX:ActiveProcessorCount=16", "@" + directory.resolve("heap")));
+        return ServerCluster.prepare(
+                1, directory, new ServerProcess.JvmSetup(List.of(), options, usual.classPath(), Map.of()));
+    }
+
+    private RestClient start(ServerCluster cluster, String heap) throws Exception {
+        Files.writeString(directory.resolve("heap"), "-Xmx" + heap);
+        cluster.start();
+        return cluster.rest().withTimeout(TIMEOUT);
+    }
+}

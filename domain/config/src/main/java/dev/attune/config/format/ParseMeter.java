@@ -1,5 +1,7 @@
 package dev.attune.config.format;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import dev.attune.model.AttuneException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,7 +16,8 @@ public final class ParseMeter implements AutoCloseable {
     private static final long DEFAULT_HEAP_BYTES = 1L << 30;
     private static final ThreadLocal<@Nullable ParseMeter> CURRENT = new ThreadLocal<>();
 
-    private static volatile @Nullable ParseMemory memory;
+    // Shared by the whole process, like the heap. Tests run several nodes in one process. Guarded by the class.
+private static final Deque<ParseMemory> INSTALLED = new ArrayDeque<>();
 
     private final @Nullable ParseMeter outer = CURRENT.get();
     private final ParseMemory.@Nullable Account account;
@@ -28,23 +31,24 @@ public final class ParseMeter implements AutoCloseable {
 
     /** Counts all parsing in this process against the memory. */
     public static synchronized void install(ParseMemory shared) {
-        memory = shared;
+        INSTALLED.push(shared);
     }
 
-    /** Undoes {@link #install}, unless other memory has been installed since. */
+    /** Undoes {@link #install}. The most recent of the remaining memories applies. */
     public static synchronized void uninstall(ParseMemory shared) {
-        if (shared.equals(memory)) memory = null;
-    }
+        INSTALLED.remove(shared); }
+
+private static synchronized @Nullable ParseMemory findMemory() { return INSTALLED.peek(); }
 
     /** Returns the heap size from which the limits of a single file are derived. */
     public static long heapBytes() {
-        ParseMemory shared = memory;
+        ParseMemory shared = findMemory();
         return shared == null ? DEFAULT_HEAP_BYTES : shared.heapBytes();
     }
 
     /** Returns the end of a message about such a limit: how to raise it, if that is possible. */
     public static String describeHeapOption() {
-        return memory == null ? "" : ", or raise the node's ATTUNE_HEAP";
+        return findMemory() == null ? "" : ", or raise the node's ATTUNE_HEAP";
     }
 
     /**
@@ -53,7 +57,7 @@ public final class ParseMeter implements AutoCloseable {
      * @param retained returns the part of the result that holds the memory, or null if none does
      */
     public static <T> T measure(Supplier<T> operation, Function<T, @Nullable Object> retained) {
-        ParseMemory shared = memory;
+        ParseMemory shared = findMemory();
         if (shared == null || isExempt()) return operation.get();
 
         try (ParseMeter meter = new ParseMeter(shared.open())) {

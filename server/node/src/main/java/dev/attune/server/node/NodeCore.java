@@ -374,9 +374,9 @@ public final class NodeCore implements AutoCloseable {
         // Who watches works on these threads, so nothing may come from there any more.
         watches.close();
         threads.close();
+ParseMeter.uninstall(documents);
         log.close();
         host.close();
-        ParseMeter.uninstall(documents);
     }
 
     private final class Answers implements PeerCalls.Answers {

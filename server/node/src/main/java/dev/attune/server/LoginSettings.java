@@ -40,7 +40,7 @@ final class LoginSettings {
     @Option(
             names = "--oidc-authority",
             paramLabel = "PEM",
-            description = "Trust these authorities at the provider. Default: those that Java trusts")
+            description = "CA certificates to trust for the provider. Default: Java's trust store")
     private @Nullable Path authority;
 
     @Option(

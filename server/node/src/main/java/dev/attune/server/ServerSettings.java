@@ -104,7 +104,7 @@ final class ServerSettings {
     @Option(
             names = "--join-authority",
             paramLabel = "PEM",
-            description = "Trust these authorities when joining. Default: those that Java trusts")
+            description = "CA certificates to trust when joining. Default: Java's trust store")
     private @Nullable Path joinAuthority;
 
     @Option(names = "--token-file", paramLabel = "FILE", description = "An administrator's token, for --join.")
@@ -149,7 +149,7 @@ final class ServerSettings {
             names = "--election-timeout-ms",
             paramLabel = "MS",
             defaultValue = "1000",
-            description = "Elect a new leader when the present one was silent for this long. Default: 1000")
+            description = "Elect a new leader after this long without a heartbeat. Default: 1000")
     private int electionTimeoutMillis = 1000;
 
     @Mixin

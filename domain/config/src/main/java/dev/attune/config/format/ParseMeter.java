@@ -1,8 +1,8 @@
 package dev.attune.config.format;
 
+import dev.attune.model.AttuneException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import dev.attune.model.AttuneException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ public final class ParseMeter implements AutoCloseable {
     private static final ThreadLocal<@Nullable ParseMeter> CURRENT = new ThreadLocal<>();
 
     // Shared by the whole process, like the heap. Tests run several nodes in one process. Guarded by the class.
-private static final Deque<ParseMemory> INSTALLED = new ArrayDeque<>();
+    private static final Deque<ParseMemory> INSTALLED = new ArrayDeque<>();
 
     private final @Nullable ParseMeter outer = CURRENT.get();
     private final ParseMemory.@Nullable Account account;
@@ -36,9 +36,12 @@ private static final Deque<ParseMemory> INSTALLED = new ArrayDeque<>();
 
     /** Undoes {@link #install}. The most recent of the remaining memories applies. */
     public static synchronized void uninstall(ParseMemory shared) {
-        INSTALLED.remove(shared); }
+        INSTALLED.remove(shared);
+    }
 
-private static synchronized @Nullable ParseMemory findMemory() { return INSTALLED.peek(); }
+    private static synchronized @Nullable ParseMemory findMemory() {
+        return INSTALLED.peek();
+    }
 
     /** Returns the heap size from which the limits of a single file are derived. */
     public static long heapBytes() {

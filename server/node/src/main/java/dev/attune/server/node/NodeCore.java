@@ -374,7 +374,7 @@ public final class NodeCore implements AutoCloseable {
         // Who watches works on these threads, so nothing may come from there any more.
         watches.close();
         threads.close();
-ParseMeter.uninstall(documents);
+        ParseMeter.uninstall(documents);
         log.close();
         host.close();
     }

@@ -2,7 +2,6 @@ package dev.attune.facades.spring;
 
 import dev.attune.access.Principal;
 import dev.attune.config.format.Document;
-import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.Part;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ServedText;
@@ -109,9 +108,8 @@ final class PropertySources {
     /** Adds those documents of a file, and of what it imports, that count for these profiles; later ones win. */
     private void documents(FileContent file, Set<String> active, boolean escaped, List<Source> sources) {
         for (FileLayer layer : file.layers()) {
-            Document document = ParseMeter.exempt(() -> Document.of(layer));
-            List<Part> documents =
-                    verbatimBooleans ? document.documents() : ParseMeter.exempt(document::normalizeBooleans);
+            Document document = Document.of(layer);
+            List<Part> documents = verbatimBooleans ? document.documents() : document.normalizeBooleans();
             for (int i = documents.size() - 1; i >= 0; i--) {
                 if (!document.documents().get(i).isFor(active)) continue;
                 Map<String, String> keys = new LinkedHashMap<>();

@@ -27,7 +27,7 @@ public final class SecretCommands {
             description = {
                 "Create and print an encryption key for secret values.",
                 "On every node, append the new key to the secret-keys file (in the data directory, chmod 600). Nodes load the new key within a second."
-                        + " Nodes encrypt with the key on the first line, so move the new key there once all nodes have it."
+                        + " Once all nodes have the new key, move it to the first line of the file. Nodes encrypt with the key on that line."
                         + " Keep the old keys in the file, because nodes need them to decrypt existing secrets."
             })
     static final class NewKey implements Callable<Integer> {

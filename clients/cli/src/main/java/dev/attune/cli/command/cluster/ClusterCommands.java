@@ -254,7 +254,7 @@ public final class ClusterCommands {
             mixinStandardHelpOptions = true,
             description = {
                 "Compact the key history to reduce disk usage and backup size.",
-                "Compaction does not delete file releases. To set their retention, use attune settings env. The cluster automatically compacts key history older than an hour or 100000 revisions. To change the limits, use --keep-minutes and --keep-revisions."
+                "Compaction does not delete old releases of config files. To set how long releases are kept, use attune settings env. The cluster automatically compacts key history older than an hour or 100000 revisions. To change the limits, use --keep-minutes and --keep-revisions."
             })
     static final class Compact implements Callable<Integer> {
         private final CommandContext context;

@@ -25,8 +25,7 @@ import picocli.CommandLine.Command;
         description = {
             "Diagnose cluster problems and suggest fixes.",
             "Checks the leader, members, disks, certificates, clocks, Attune versions and backups. If you are"
-                    + " an administrator, it also checks tokens. Exits with code 1 if it finds a problem, and"
-                    + " with 0 if it only has advice."
+                    + " an administrator, it also checks tokens. Exits with code 1 if it finds a problem. Recommendations alone result in exit code 0."
         })
 record DoctorCommand(CommandContext context) implements Callable<Integer> {
     @Override

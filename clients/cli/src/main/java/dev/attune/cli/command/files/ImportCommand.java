@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Import keys from a .env, properties, YAML or JSON file, or all files of a folder.",
+            "Import the keys of one file (.env, properties, YAML or JSON), or import a whole folder.",
             "The imported keys replace the whole content of the target file. Files imported from a folder keep"
                     + " their names."
         })

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Sync the files of this instance to a directory, and reload the service.",
-            "The agent first stages and validates each release. It then replaces the files atomically. If the"
+            "Sync an application's config files to a local directory, and reload the application.",
+            "The agent first writes the new files to a staging directory and validates them. It then replaces the current files atomically. If the"
                     + " reload or the health check fails, the agent restores the previous files. If the release is part of a rollout, the rollout is rolled back."
         })
 public final class AgentCommand implements Callable<Integer> {

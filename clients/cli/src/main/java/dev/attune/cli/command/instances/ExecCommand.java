@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "attune exec [OPTIONS] ENV/APP -- PROGRAM [ARGUMENT...]",
         description = {
             "Run a program with the configuration as environment variables.",
-            "When the configuration changes, the program is restarted. If the program then exits within --settle seconds, Attune restarts it with the previous values and reports the release as failed.",
+            "When the configuration changes, the program is restarted. If the restarted program exits within --settle seconds, Attune reports the release as failed and starts the program with the previous values.",
             "Exits with the exit code of the program, or with 127 if there is no such program."
         })
 public final class ExecCommand implements Callable<Integer> {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Print configuration changes of an application as they happen.",
-            "This command does not accept or reject releases during a rollout. To apply the changes, use attune agent or attune exec."
+            "This command only observes, so it does not vote to accept or reject a release during a rollout. To apply the changes, use attune agent or attune exec."
         })
 public final class WatchCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -28,7 +28,7 @@ public final class KvCommands {
     private KvCommands() {}
 
     public static CommandLine create(CommandContext context) {
-        CommandLine kv = CommandGroup.create("kv", "Read and write raw keys, independent of files.");
+        CommandLine kv = CommandGroup.create("kv", "Read and write raw keys directly in the key-value store.");
         kv.addSubcommand("get", new Get(context));
         kv.addSubcommand("put", new Put(context));
         kv.addSubcommand("delete", new Delete(context), "del");

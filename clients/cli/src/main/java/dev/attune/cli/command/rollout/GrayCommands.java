@@ -151,7 +151,7 @@ public final class GrayCommands {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Release canary content to all instances, and delete the canary rule.")
+            description = "Release the canary version of a file to all instances, and delete the canary rule.")
     static final class Promote implements Callable<Integer> {
         private final CommandContext context;
 
@@ -181,7 +181,8 @@ public final class GrayCommands {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Delete a canary rule. The canary instances roll back to the file's current release.")
+            description =
+                    "Delete a canary rule. The canary instances switch back to the file's current non-canary release.")
     static final class Drop implements Callable<Integer> {
         private final CommandContext context;
 

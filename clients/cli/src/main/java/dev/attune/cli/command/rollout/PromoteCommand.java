@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Copy files or keys from one environment to another.",
-            "Environment-specific keys are skipped, and secrets are re-encrypted. If the target environment requires approvals, a change request is submitted."
+            "Keys marked as environment-specific are skipped, and secrets are re-encrypted. If the target environment requires approvals, a change request is submitted."
         })
 public final class PromoteCommand implements Callable<Integer> {
     private final CommandContext context;

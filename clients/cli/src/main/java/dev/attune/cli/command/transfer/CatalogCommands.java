@@ -170,7 +170,8 @@ public final class CatalogCommands {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Show or set whether an environment must be created before its first release.")
+            description =
+                    "Show or set whether you must create an environment explicitly before you can write files to it.")
     static final class Strict implements Runnable {
         private static final String PATH = "/api/v1/catalog/settings";
 

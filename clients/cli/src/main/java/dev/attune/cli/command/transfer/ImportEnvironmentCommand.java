@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Import an environment from an export of Attune, Apollo or Nacos, or from the files of a Spring Cloud Config"
-                    + " server.",
+            "Import an environment from an Attune, Apollo or Nacos export. You can also import the files of a Spring Cloud Config server.",
             "The whole import is validated before any file is released. Unchanged files are skipped."
         })
 public final class ImportEnvironmentCommand implements Callable<Integer> {

@@ -291,7 +291,8 @@ public final class SignalCommands {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "List the sources of metrics and logs, and the config releases they use.")
+            description =
+                    "List the sources that send metrics and logs, such as instances, and the config releases that each source uses.")
     static final class Sources implements Callable<Integer> {
         private final CommandContext context;
 
@@ -367,7 +368,7 @@ public final class SignalCommands {
     @Command(
             mixinStandardHelpOptions = true,
             description = {
-                "Configure scrape targets and which metrics are always stored.",
+                "Configure scrape targets, and select metrics to record even when nobody queries them.",
                 "Without options, show the settings. The options that you pass replace all existing settings."
             })
     static final class Settings implements Callable<Integer> {

@@ -172,9 +172,8 @@ final class TuneReportCommands {
     @Command(
             mixinStandardHelpOptions = true,
             description = {
-                "Measure how a tuned key affects its policy's metric. Policies with 'gain: auto' use the result.",
-                "By default, the measurement uses the key's past values. With --cohort, Attune first tries other values"
-                        + " on a few instances, and then restores the current value."
+                "Measure how a config key's value affects the metric of a tuning policy. Policies with 'gain: auto' use the result.",
+                "By default, the measurement uses the key's past values. With --cohort, Attune first runs an experiment: it varies the key's value on a few instances, and then restores the original value."
             })
     static final class Profile implements Callable<Integer> {
         private final CommandContext context;

@@ -155,9 +155,9 @@ final class ApplicationReader {
         long number = stored.release().number();
         Bytes content = stored.release().text();
         Supplier<ParsedRelease> reload = () -> reread(file, pointer, number);
-        // The weight makes the follower run as large work, where it can read the release again without waiting.
-        if (admit == null
-                && content.size() > LargeWork.BYTES
+        if (admit != null) return new Loaded(ParsedRelease.parseForRequest(file, pointer, stored), cache, reload);
+// The weight makes the follower run as large work, where it can read the release again without waiting.
+        if (content.size() > LargeWork.BYTES
                 && cache.isLarge((long) content.size() * MemoryBudget.PARSE_WEIGHT)
                 && !mayImport(content.toUtf8())) return new Loaded(content.size(), cache, reload);
         return new Loaded(ParsedRelease.of(file, pointer, stored), cache, reload);

@@ -38,7 +38,11 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
                 + (layer == null ? 0 : (long) KEY_BYTES * layer.keys().size());
     }
 
-    static ParsedRelease of(Coordinate file, Pointer pointer, StoredRelease stored) {
+    /** Parses a release for subscribers, whatever the load. */
+static ParsedRelease of(Coordinate file, Pointer pointer, StoredRelease stored) { return ParseMeter.exempt(() -> parseForRequest(file, pointer, stored)); }
+
+/** Parses a release for a single request. Fails with {@code OVERLOADED} if the node is too busy for it. */
+static ParsedRelease parseForRequest(Coordinate file, Pointer pointer, StoredRelease stored) {
         Release release = stored.release();
         Document document = document(file, stored);
         Map<String, String> keys = document == null ? null : stored.fixed() ? document.undivided() : document.keys();
@@ -67,7 +71,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
 
     private static @Nullable Document document(Coordinate file, StoredRelease stored) {
         try {
-            return ParseMeter.exempt(() -> stored.parse(file.file()));
+            return stored.parse(file.file());
         } catch (InvalidDocumentException e) {
             // Written before the present rules: the text is the truth, the keys only an index of it.
             return null;

@@ -1,5 +1,6 @@
 package dev.attune.e2e.overload;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -52,7 +53,8 @@ final class ParsingLoadIT {
                     FILES + "s.schema.json",
                     "{\"$ref\": \"#/$defs/t0\", \"$defs\": {" + levels + "\"t30\": {}}}");
             flood(api, 60, "POST", FILES + "aliases.yaml/check", "a: 1");
-            flood(api, 400, "POST", FILES + "plain.properties/check", "a=1");
+            flood(api, 60, "GET", APPS + "orders/effective", "");
+flood(api, 400, "POST", FILES + "plain.properties/check", "a=1");
 
             assertThat(api.call("GET", "/metrics", ""))
                     .containsPattern("attune_memory_refused_total.share=\"documents\". [1-9]");
@@ -73,14 +75,16 @@ final class ParsingLoadIT {
             assertThat(api.send("PUT", FILES + "copy.toml", content).body()).contains("TOO_LARGE", "ATTUNE_HEAP");
             assertThat(api.withHeader("Accept", "text/plain").call("GET", FILES + "wide.toml", ""))
                     .isEqualTo(content);
-            assertThat(readSize(api)).isEqualTo("7");
+            assertThat(readFirstUpdate(api)).contains("\"size\":\"7\"");
             api.call("PUT", FILES + "wide.toml", "size = 8");
-            assertThat(readSize(api)).isEqualTo("8");
+            assertThat(readFirstUpdate(api)).contains("\"size\":\"8\"");
         }
     }
 
-    private static String readSize(RestClient api) throws Exception {
-        return api.json("GET", APPS + "orders/effective", "").findValue("value").asText();
+    private static String readFirstUpdate(RestClient api) throws Exception {
+try (Stream<String> lines = api.get(APPS + "orders/subscribe", HttpResponse.BodyHandlers.ofLines()).body()) {
+return lines.filter(each -> each.contains("wide.toml")).findFirst().orElseThrow();
+}
     }
 
     /** Sends the requests at once. Each must get a response. */

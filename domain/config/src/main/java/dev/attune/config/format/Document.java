@@ -75,6 +75,7 @@ public final class Document {
     }
 
     private static Document parse(String file, Format format, Bytes bytes, boolean isNew) {
+        if (format.hasKeys()) ParseMeter.admit(bytes.size());
         // Many callers keep only the keys.
         return ParseMeter.measure(() -> new Document(file, format, bytes, isNew), Document::keys);
     }

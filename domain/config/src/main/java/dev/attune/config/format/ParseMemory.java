@@ -7,6 +7,9 @@ public interface ParseMemory {
     /** Returns the heap size from which the limits of a single file are derived. */
     long heapBytes();
 
+    /** Fails with {@code OVERLOADED} if a text of this size should not be parsed now. */
+    void admit(long textBytes);
+
     /** Opens the account of one operation. */
     Account open();
 

@@ -77,6 +77,12 @@ public final class ParseMeter implements AutoCloseable {
         }
     }
 
+    /** Refuses a long text before a parser, which may read all of it first, reports any memory. */
+    static void admit(long textBytes) {
+        ParseMemory shared = findMemory();
+        if (shared != null && !isExempt()) shared.admit(textBytes);
+    }
+
     static boolean isExempt() {
         ParseMeter meter = CURRENT.get();
         return meter != null && meter.account == null;

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class DocumentMemory implements ParseMemory {
     private static final long STEP_BYTES = 32 << 10;
     private static final long SMALL_BYTES = 512 << 10;
+    private static final long SMALL_TEXT_BYTES = 32 << 10;
     private static final int SMALL_RESERVE_DIVISOR = 4;
     // Collections that may free nothing take at most a tenth of the time.
     private static final int COLLECTION_INTERVAL_FACTOR = 10;
@@ -43,6 +44,11 @@ public final class DocumentMemory implements ParseMemory {
     @Override
     public long heapBytes() {
         return Runtime.getRuntime().maxMemory();
+    }
+
+    @Override
+    public void admit(long textBytes) {
+        if (textBytes > SMALL_TEXT_BYTES) refuseIfCongested();
     }
 
     @Override
@@ -81,8 +87,8 @@ public final class DocumentMemory implements ParseMemory {
         share.countRefusal();
         throw new AttuneException(
                 ErrorCode.OVERLOADED,
-                "This node is busy with large files (limit: a backlog of 1 second, for files that take more than "
-                        + SMALL_BYTES + " bytes when parsed).");
+                "This node is busy with large files (limit: a backlog of 1 second, for files above " + SMALL_TEXT_BYTES
+                        + " bytes, or above " + SMALL_BYTES + " bytes when parsed).");
     }
 
     private synchronized void grow(Reservation held, long bytes) {

@@ -112,6 +112,9 @@ final class ParseRefusalTest extends SharedNodeFixture {
         }
 
         @Override
+        public void admit(long textBytes) {}
+
+        @Override
         public ParseMemory.Account open() {
             int left = remaining.decrementAndGet();
             boolean refuses = left == 0 || (persistent && left < 0);

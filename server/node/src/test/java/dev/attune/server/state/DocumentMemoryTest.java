@@ -89,6 +89,8 @@ final class DocumentMemoryTest {
         congested.set(true);
 
         assertOverloaded(() -> parse(EXPANDING), "backlog");
+        // Refused before the syntax error is found.
+        assertOverloaded(() -> parse("]" + " ".repeat(40_000)), "backlog");
         assertThat(parse(SMALL)).hasSize(501);
     }
 

@@ -156,7 +156,7 @@ final class ApplicationReader {
         Bytes content = stored.release().text();
         Supplier<ParsedRelease> reload = () -> reread(file, pointer, number);
         if (admit != null) return new Loaded(ParsedRelease.parseForRequest(file, pointer, stored), cache, reload);
-// The weight makes the follower run as large work, where it can read the release again without waiting.
+        // The weight makes the follower run as large work, where it can read the release again without waiting.
         if (content.size() > LargeWork.BYTES
                 && cache.isLarge((long) content.size() * MemoryBudget.PARSE_WEIGHT)
                 && !mayImport(content.toUtf8())) return new Loaded(content.size(), cache, reload);

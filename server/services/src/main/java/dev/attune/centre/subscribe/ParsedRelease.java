@@ -39,10 +39,12 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
     }
 
     /** Parses a release for subscribers, whatever the load. */
-static ParsedRelease of(Coordinate file, Pointer pointer, StoredRelease stored) { return ParseMeter.exempt(() -> parseForRequest(file, pointer, stored)); }
+    static ParsedRelease of(Coordinate file, Pointer pointer, StoredRelease stored) {
+        return ParseMeter.exempt(() -> parseForRequest(file, pointer, stored));
+    }
 
-/** Parses a release for a single request. Fails with {@code OVERLOADED} if the node is too busy for it. */
-static ParsedRelease parseForRequest(Coordinate file, Pointer pointer, StoredRelease stored) {
+    /** Parses a release for a single request. Fails with {@code OVERLOADED} if the node is too busy for it. */
+    static ParsedRelease parseForRequest(Coordinate file, Pointer pointer, StoredRelease stored) {
         Release release = stored.release();
         Document document = document(file, stored);
         Map<String, String> keys = document == null ? null : stored.fixed() ? document.undivided() : document.keys();

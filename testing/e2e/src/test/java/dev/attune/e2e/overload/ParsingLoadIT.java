@@ -1,6 +1,5 @@
 package dev.attune.e2e.overload;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +54,7 @@ final class ParsingLoadIT {
                     "{\"$ref\": \"#/$defs/t0\", \"$defs\": {" + levels + "\"t30\": {}}}");
             flood(api, 60, "POST", FILES + "aliases.yaml/check", "a: 1");
             flood(api, 60, "GET", APPS + "orders/effective", "");
-flood(api, 400, "POST", FILES + "plain.properties/check", "a=1");
+            flood(api, 400, "POST", FILES + "plain.properties/check", "a=1");
 
             assertThat(api.call("GET", "/metrics", ""))
                     .containsPattern("attune_memory_refused_total.share=\"documents\". [1-9]");
@@ -82,9 +82,10 @@ flood(api, 400, "POST", FILES + "plain.properties/check", "a=1");
     }
 
     private static String readFirstUpdate(RestClient api) throws Exception {
-try (Stream<String> lines = api.get(APPS + "orders/subscribe", HttpResponse.BodyHandlers.ofLines()).body()) {
-return lines.filter(each -> each.contains("wide.toml")).findFirst().orElseThrow();
-}
+        try (Stream<String> lines = api.get(APPS + "orders/subscribe", HttpResponse.BodyHandlers.ofLines())
+                .body()) {
+            return lines.filter(each -> each.contains("wide.toml")).findFirst().orElseThrow();
+        }
     }
 
     /** Sends the requests at once. Each must get a response. */

@@ -369,7 +369,7 @@ public final class SignalCommands {
             mixinStandardHelpOptions = true,
             description = {
                 "Configure scrape targets, and select metrics to record even when nobody queries them.",
-                "Without options, show the settings. The options that you pass replace all existing settings."
+                "Without options, the command prints the settings. Passing any option clears the settings that you omit."
             })
     static final class Settings implements Callable<Integer> {
         private final CommandContext context;

@@ -6,7 +6,6 @@ import dev.attune.model.ErrorCode;
 
 /** Limits the trees of one document by the size of the heap. Dotted keys and profiles can make them far larger than the text. Not thread-safe. */
 final class TreeBudget {
-
     private static final int CONTAINER_BYTES = 240;
     private static final int ENTRY_BYTES = 50;
 

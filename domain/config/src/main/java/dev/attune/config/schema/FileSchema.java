@@ -76,7 +76,6 @@ public final class FileSchema {
      */
     public static FileSchema of(Document document) {
         try {
-
             JsonNode node = document.tree();
             Set<ValidationMessage> problems = META.apply(meta -> meta.validate(document.text(), InputFormat.JSON));
             if (!problems.isEmpty()) throw invalid("schema", problems);

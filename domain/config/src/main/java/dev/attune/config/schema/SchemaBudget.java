@@ -11,7 +11,6 @@ import java.util.function.Supplier;
  * that leads to it. Its callbacks get no context of the call, so the count belongs to the thread.
  */
 final class SchemaBudget {
-
     private static final int KEYWORD_BYTES = 400;
     private static final int SUBSCHEMA_BYTES = 250;
     private static final int INSTRUCTION_BYTES = 80;

@@ -70,7 +70,7 @@ public final class ParseMeter implements AutoCloseable {
         }
     }
 
-    /** Runs operations that deliver releases to applications, and must not be refused. The caller counts the results, or drops them at once. */
+    /** Runs operations that must not be refused, such as the delivery of a release. The caller counts the results, or drops them at once. */
     public static <T> T exempt(Supplier<T> operations) {
         try (ParseMeter meter = new ParseMeter(null)) {
             return meter.run(operations);

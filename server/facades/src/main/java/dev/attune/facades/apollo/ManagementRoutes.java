@@ -15,6 +15,7 @@ import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.ReleaseMessage;
 import dev.attune.facades.TagAttributes;
@@ -346,7 +347,9 @@ final class ManagementRoutes implements Routes {
                         .asText("")));
         boolean emergency = asked.path("isEmergencyPublish").asBoolean();
         return drafts.release(request.principal(), file, message.format(), emergency)
-                .thenCompose(done -> latest(request, file));
+                .thenCompose(done -> files.read(request.principal(), file, ReadLevel.LINEARIZABLE))
+                // The release is committed, so its response must not be refused.
+                .thenApply(view -> Reply.json(200, ParseMeter.exempt(() -> json(request, file, view))));
     }
 
     private CompletableFuture<Reply> latest(Request request, Coordinate file) {

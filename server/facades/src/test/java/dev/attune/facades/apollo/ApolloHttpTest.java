@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.ParseMemory;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
 import dev.attune.http.Json;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -19,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -93,6 +99,55 @@ final class ApolloHttpTest {
         setPublic("mq.properties", false);
 
         assertThat(awaitNotification(poll("mq", known))).isGreaterThan(known);
+    }
+
+    @Test
+    void management_reportsACommittedRelease_whenParsingIsRefusedAfterwards() throws Exception {
+        server.release("tools", "busy.properties", "a=1\n");
+        assertThat(manage("PUT", "/busy/items/a", "{\"value\":\"2\"}")).startsWith("200");
+        Coordinate file = new Coordinate("prod", "tools", "default", "busy.properties");
+        AtomicInteger parsesLeft = new AtomicInteger();
+        ParseMemory memory = new ParseMemory() {
+            @Override
+            public long heapBytes() {
+                return 1 << 30;
+            }
+
+            @Override
+            public void admit(long textBytes) {
+                if (parsesLeft.decrementAndGet() < 0) throw new AttuneException(ErrorCode.OVERLOADED, "Busy.");
+            }
+
+            @Override
+            public ParseMemory.Account open() {
+                return new ParseMemory.Account() {
+                    @Override
+                    public void add(long bytes) {}
+
+                    @Override
+                    public void close(@Nullable Object result) {}
+                };
+            }
+        };
+
+        ParseMeter.install(memory);
+        try {
+            String response = "";
+            for (int parses = 0; parses < 20 && !response.startsWith("200"); parses++) {
+                assertThat(server.files
+                                .read(RunningFacade.ADMIN, file, ReadLevel.STALE)
+                                .join()
+                                .release()
+                                .number())
+                        .as("release after %s", response)
+                        .isOne();
+                parsesLeft.set(parses);
+                response = manage("POST", "/busy/releases", "{}");
+            }
+            assertThat(response).contains("\"a\":\"2\"");
+        } finally {
+            ParseMeter.uninstall(memory);
+        }
     }
 
     @Test

@@ -102,7 +102,7 @@ final class ApolloHttpTest {
     }
 
     @Test
-    void management_reportsACommittedRelease_whenParsingIsRefusedAfterwards() throws Exception {
+    void management_refusedReleaseIsNotApplied_andCanBeRepeated() throws Exception {
         server.release("tools", "busy.properties", "a=1\n");
         assertThat(manage("PUT", "/busy/items/a", "{\"value\":\"2\"}")).startsWith("200");
         Coordinate file = new Coordinate("prod", "tools", "default", "busy.properties");

@@ -241,7 +241,10 @@ public final class PaxosCore {
     }
 
     private void disconnected(MemberId member) {
-        if (state.role != PaxosRole.FOLLOWER || !state.leader.equals(Optional.of(member))) return;
+        // Without a leader, this member waits for the owner of its promise, whose last prepare has restarted the
+        // timeout.
+        String awaited = state.leader.map(MemberId::value).orElse(state.promised.owner());
+        if (state.role != PaxosRole.FOLLOWER || !awaited.equals(member.value())) return;
         state.leader = Optional.empty();
         state.leaderHeard = state.now - state.options.electionMillis();
         long soon = state.now + state.spread(state.options.heartbeatMillis());

@@ -256,6 +256,19 @@ final class PaxosCoreTest {
         assertThat(writes).isEmpty();
     }
 
+    @Test
+    void prepareBetweenTheLeadersTwoDisconnects_doesNotDelayTheElection() {
+        PaxosCore core = core(Recovered.nothing(THREE, 1));
+        receive(core, B, accept(OF_B, 1, 0));
+
+        take(core, new Input.Disconnected(B));
+        receive(core, B, new Message.Prepare(OF_B, 1));
+        take(core, new Input.Disconnected(B));
+        take(core, new Input.Tick(50));
+
+        assertThat(core.role()).isEqualTo(PaxosRole.PROBING);
+    }
+
     private List<String> appended() {
         List<String> values = new ArrayList<>();
         for (Effects.Write write : writes)

@@ -1,6 +1,5 @@
 package dev.attune.facades.apollo;
 
-import java.util.Set;
 import dev.attune.access.Principal;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.files.FileService;
@@ -15,6 +14,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
@@ -24,9 +24,10 @@ import java.util.function.UnaryOperator;
  * from any thread; never blocks.
  */
 final class Drafts {
-    private static final Set<ChangeState> UNRELEASED = Set.of(ChangeState.DRAFT, ChangeState.REVIEW, ChangeState.APPROVED);
+    private static final Set<ChangeState> UNRELEASED =
+            Set.of(ChangeState.DRAFT, ChangeState.REVIEW, ChangeState.APPROVED);
 
-private final FileService files;
+    private final FileService files;
     private final ChangeService changes;
 
     Drafts(FileService files, ChangeService changes) {
@@ -87,24 +88,42 @@ private final FileService files;
     }
 
     /** Releases the draft, or continues an earlier attempt with the same message. If there is neither, the current release stays. */
-CompletableFuture<?> release(Principal caller, Coordinate file, String why, boolean emergency) {
-String message = why.isEmpty() ? message(file) : why;
-return of(caller, file).thenCompose(draft -> draft.change.isEmpty() ? findAttempt(caller, file, draft.base, message) : save(caller, file, draft, draft.text, message).thenApply(Optional::of))
-.thenCompose(found -> found.isEmpty() ? CompletableFuture.completedFuture(null) : submitAndRelease(caller, file.environment(), found.get(), emergency));
-}
+    CompletableFuture<?> release(Principal caller, Coordinate file, String why, boolean emergency) {
+        String message = why.isEmpty() ? message(file) : why;
+        return of(caller, file)
+                .thenCompose(draft -> draft.change.isEmpty()
+                        ? findAttempt(caller, file, draft.base, message)
+                        : save(caller, file, draft, draft.text, message).thenApply(Optional::of))
+                .thenCompose(found -> found.isEmpty()
+                        ? CompletableFuture.completedFuture(null)
+                        : submitAndRelease(caller, file.environment(), found.get(), emergency));
+    }
 
-/** A release that was refused leaves its change behind, under the message of the release. */
-private CompletableFuture<Optional<Change>> findAttempt(Principal caller, Coordinate file, long base, String message) {
-ChangeEdit edit = new ChangeEdit(file.application(), file.cluster(), file.file(), false, base);
-return changes.list(caller, file.environment()).thenApply(all -> all.stream().filter(each -> UNRELEASED.contains(each.state()) && each.dueMillis() == 0 && each.author().equals(caller.name()) && each.message().equals(message) && each.edits().equals(List.of(edit))).findFirst());
-}
+    /** A release that was refused leaves its change behind, under the message of the release. */
+    private CompletableFuture<Optional<Change>> findAttempt(
+            Principal caller, Coordinate file, long base, String message) {
+        ChangeEdit edit = new ChangeEdit(file.application(), file.cluster(), file.file(), false, base);
+        return changes.list(caller, file.environment()).thenApply(all -> all.stream()
+                .filter(each -> UNRELEASED.contains(each.state())
+                        && each.dueMillis() == 0
+                        && each.author().equals(caller.name())
+                        && each.message().equals(message)
+                        && each.edits().equals(List.of(edit)))
+                .findFirst());
+    }
 
-private CompletableFuture<?> submitAndRelease(Principal caller, String environment, Change change, boolean emergency) {
-CompletableFuture<Change> submission = change.state() == ChangeState.DRAFT ? changes.submit(caller, environment, change.id()) : CompletableFuture.completedFuture(change);
-return submission.thenCompose(submitted -> {
-if (submitted.state() != ChangeState.APPROVED)
-throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Somebody has to approve change " + change.id() + " of " + environment + " first." + (emergency ? " isEmergencyPublish does not bypass approvals." : ""));
-return changes.release(caller, environment, change.id());
-});
-}
+    private CompletableFuture<?> submitAndRelease(
+            Principal caller, String environment, Change change, boolean emergency) {
+        CompletableFuture<Change> submission = change.state() == ChangeState.DRAFT
+                ? changes.submit(caller, environment, change.id())
+                : CompletableFuture.completedFuture(change);
+        return submission.thenCompose(submitted -> {
+            if (submitted.state() != ChangeState.APPROVED)
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "Somebody has to approve change " + change.id() + " of " + environment + " first."
+                                + (emergency ? " isEmergencyPublish does not bypass approvals." : ""));
+            return changes.release(caller, environment, change.id());
+        });
+    }
 }

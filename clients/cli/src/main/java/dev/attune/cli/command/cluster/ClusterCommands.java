@@ -254,7 +254,7 @@ public final class ClusterCommands {
             mixinStandardHelpOptions = true,
             description = {
                 "Compact the key history to reduce disk usage and backup size.",
-                "Compaction does not delete old releases of config files. To set how long releases are kept, use attune settings env. The cluster automatically compacts key history older than an hour or 100000 revisions. To change the limits, use --keep-minutes and --keep-revisions."
+                "Compaction does not delete old releases of config files. To set how long releases are kept, use attune settings env. The cluster keeps one hour of key history, up to 100000 revisions, and compacts the rest automatically. To change the limits, use --keep-minutes and --keep-revisions."
             })
     static final class Compact implements Callable<Integer> {
         private final CommandContext context;
@@ -427,7 +427,7 @@ public final class ClusterCommands {
     @Command(
             mixinStandardHelpOptions = true,
             description = {
-                "Make running applications accept a cluster restored from a backup.",
+                "After restoring a backup, tell running applications to use the restored cluster.",
                 "The applications switch to the backup's values, even if their current values are newer."
             })
     record AcceptRestore(CommandContext context) implements Callable<Integer> {

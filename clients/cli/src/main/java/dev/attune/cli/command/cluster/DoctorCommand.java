@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
         description = {
             "Diagnose cluster problems and suggest fixes.",
             "Checks the leader, members, disks, certificates, clocks, Attune versions and backups. If you are"
-                    + " an administrator, it also checks tokens. Exits with code 1 if it finds a problem. Recommendations alone result in exit code 0."
+                    + " an administrator, it also checks tokens. Exits with code 1 if it finds a problem. If the command only gives advice, it exits with code 0."
         })
 record DoctorCommand(CommandContext context) implements Callable<Integer> {
     @Override

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         mixinStandardHelpOptions = true,
         description = {
-            "Compare two releases, a release with a local file, or two environments.",
+            "Compare two releases or two environments, or compare a release with a local file.",
             "To compare a whole environment or application, pass ENV or ENV/APP and a TARGET environment: attune diff staging/orders prod"
         })
 public final class DiffCommand implements Callable<Integer> {

@@ -10,7 +10,8 @@ import picocli.CommandLine.Parameters;
 /** The {@code prune} command. */
 @Command(
         mixinStandardHelpOptions = true,
-        description = "Delete old releases now, using the retention settings of ENV (attune settings env).")
+        description =
+                "Delete old releases now, using the retention settings of ENV. To see or change those settings, run 'attune settings env'.")
 public final class PruneCommand implements Callable<Integer> {
     private final CommandContext context;
 

@@ -128,7 +128,8 @@ public final class SettingsCommands {
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Show or change the rules of an environment: approvals, freezes, retention, tuning budgets.")
+            description =
+                    "Show or change an environment's settings: approvals, freeze windows, retention, auto-tuning rate limits.")
     static final class OfEnvironment implements Callable<Integer> {
         private final CommandContext context;
 

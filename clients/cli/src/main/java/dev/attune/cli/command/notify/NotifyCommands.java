@@ -121,7 +121,7 @@ public final class NotifyCommands {
             mixinStandardHelpOptions = true,
             description = {
                 "Create or update a notification channel.",
-                "Omitted options keep their values. The URL and the signing key are secrets, so they are"
+                "An update changes only the options that you specify. The URL and the signing key are secrets, so they are"
                         + " read from files."
             })
     static final class SetChannel implements Callable<Integer> {

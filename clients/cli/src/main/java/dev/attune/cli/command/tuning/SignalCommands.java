@@ -292,7 +292,7 @@ public final class SignalCommands {
     @Command(
             mixinStandardHelpOptions = true,
             description =
-                    "List the sources that send metrics and logs, such as instances, and the config releases that each source uses.")
+                    "List the instances and other sources that send metrics and logs. Also shows which config releases each source uses.")
     static final class Sources implements Callable<Integer> {
         private final CommandContext context;
 
@@ -368,8 +368,8 @@ public final class SignalCommands {
     @Command(
             mixinStandardHelpOptions = true,
             description = {
-                "Configure scrape targets, and select metrics to record even when nobody queries them.",
-                "Without options, the command prints the settings. Passing any option clears the settings that you omit."
+                "Configure scrape targets and metric history. Attune records the history of the metrics that you select, even when nobody queries them.",
+                "Without options, the command prints the settings. With options, the command replaces all existing settings. For example, if you pass only --keep, the scrape targets are removed."
             })
     static final class Settings implements Callable<Integer> {
         private final CommandContext context;

@@ -173,7 +173,7 @@ final class TuneReportCommands {
             mixinStandardHelpOptions = true,
             description = {
                 "Measure how a config key's value affects the metric of a tuning policy. Policies with 'gain: auto' use the result.",
-                "By default, the measurement uses the key's past values. With --cohort, Attune first runs an experiment: it varies the key's value on a few instances, and then restores the original value."
+                "By default, Attune estimates the effect from the values that the key has had in the past. With --cohort, Attune first runs an experiment: it varies the key's value on a few instances, and then restores the original value."
             })
     static final class Profile implements Callable<Integer> {
         private final CommandContext context;

@@ -36,17 +36,24 @@ final class ConnectionLimiter {
         if (count <= max * 0.9) warned.set(false);
         else if (count > max && !warned.getAndSet(true))
             LOG.warn("event=connection-limit-reached limit={} advice=\"raise --max-connections or add nodes\"", max);
-        return count <= max && ofAddress <= unprovenPerAddressMax;
+        if (count <= max && ofAddress <= unprovenPerAddressMax) return true;
+        // The client can see the close and reconnect before the close is reported here.
+        removeUnproven(peer);
+        return false;
     }
 
     /** A valid credential arrived on the connection. */
     void proven(Peer peer) {
+        removeUnproven(peer);
+    }
+
+    private void removeUnproven(Peer peer) {
         if (unproven.remove(peer) != null)
             unprovenByAddress.computeIfPresent(peer.address(), (address, count) -> count == 1 ? null : count - 1);
     }
 
     void closed(Peer peer) {
-        proven(peer);
+        removeUnproven(peer);
         open.decrementAndGet();
     }
 }

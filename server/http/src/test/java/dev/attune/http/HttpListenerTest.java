@@ -109,6 +109,19 @@ final class HttpListenerTest {
         }
     }
 
+    @Test
+    void refusedConnection_takesNoRoomOfItsAddressWhileItCloses() {
+        ConnectionLimiter limiter = new ConnectionLimiter(10, 1);
+        assertThat(limiter.opened(new ConnectionLimiter.Peer("a", 1))).isTrue();
+        assertThat(limiter.opened(new ConnectionLimiter.Peer("a", 2))).isFalse();
+
+        limiter.proven(new ConnectionLimiter.Peer("a", 1));
+        assertThat(limiter.opened(new ConnectionLimiter.Peer("a", 3))).isTrue();
+
+        limiter.closed(new ConnectionLimiter.Peer("a", 2));
+        assertThat(limiter.opened(new ConnectionLimiter.Peer("a", 4))).isFalse();
+    }
+
     /** The beginning of the answer; empty when the connection was closed instead. */
     private static String ask(Socket socket, String header) {
         try {

@@ -22,7 +22,9 @@ public final class MergedKeys {
         for (String key : weaker.keySet()) if (!isHidden(key)) given.add(key);
         for (String key : given) {
             keys.put(key, weaker.getOrDefault(key, ""));
-            for (int at = key.indexOf("[0]"); at > 0; at = key.indexOf("[0]", at + 1)) lists.add(key.substring(0, at));
+            // The outermost list also hides the lists inside it.
+            int at = key.indexOf("[0]");
+            if (at > 0) lists.add(key.substring(0, at));
         }
         return given;
     }

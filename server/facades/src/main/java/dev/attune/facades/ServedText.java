@@ -1,5 +1,6 @@
 package dev.attune.facades;
 
+import com.google.common.collect.Maps;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.ParseMeter;
@@ -9,8 +10,6 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.text.TextFile;
 import dev.attune.model.text.UnreadableTextException;
-import java.util.HashMap;
-import java.util.Map;
 
 /** A file's text for programs that read it by their own rules. */
 public final class ServedText {
@@ -32,7 +31,7 @@ public final class ServedText {
         if (content.layers().isEmpty()) return TextFile.shown(text);
         FileLayer own = content.layers().get(0);
         if (own.replaced().isEmpty()) return TextFile.shown(text);
-        return TextFile.shown(ParseMeter.exempt(() ->
+        return TextFile.shown(ParseMeter.measureGroup(() ->
                 KeyEdits.mapped(Document.of(own), (key, value) -> escaped ? own.filled(value) : fill(own, value))));
     }
 
@@ -40,9 +39,7 @@ public final class ServedText {
     public static String fill(FileLayer layer, String value) {
         String escaped = layer.filled(value);
         if (escaped.equals(value) || Placeholders.isPlain(escaped)) return escaped;
-        Map<String, String> literal = new HashMap<>(layer.replaced());
-        literal.replaceAll((piece, text) -> text.replace("$${", "${"));
-        return Placeholders.filled(value, literal);
+        return Placeholders.filled(value, Maps.transformValues(layer.replaced(), text -> text.replace("$${", "${")));
     }
 
     /** Returns whether the content is not text, so that {@link #of} would alter it. */

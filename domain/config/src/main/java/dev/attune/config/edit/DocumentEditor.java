@@ -46,11 +46,15 @@ final class DocumentEditor {
         this.mayFollow = mayFollow;
         part = file.documents().get(index);
         decoded = Documents.read(file.bytes());
-        // Editors write line feeds. If all lines end differently, that ending is restored afterwards.
-        String other = file.text().replace(decoded.lineEnd(), "");
-        lineEnd = other.indexOf('\n') < 0 && other.indexOf('\r') < 0 ? decoded.lineEnd() : "\n";
+        lineEnd = findLineEnd(decoded);
         editor = KeyEditor.create(
                 file.format(), file.text().substring(part.start(), part.end()).replace(lineEnd, "\n"));
+    }
+
+    /** Editors write line feeds. If all lines of a file end differently, this returns the ending to restore afterwards. */
+    static String findLineEnd(TextFile decoded) {
+        String other = decoded.text().replace(decoded.lineEnd(), "");
+        return other.indexOf('\n') < 0 && other.indexOf('\r') < 0 ? decoded.lineEnd() : "\n";
     }
 
     /** Makes a new key consist of these names. */
@@ -59,7 +63,11 @@ final class DocumentEditor {
     }
 
     boolean hasTypes() {
-        return file.format() != Format.PROPERTIES && file.format() != Format.XML;
+        return hasTypes(file.format());
+    }
+
+    static boolean hasTypes(Format format) {
+        return format != Format.PROPERTIES && format != Format.XML;
     }
 
     /** Returns whether a key has a value, or names a map or a list. */
@@ -106,17 +114,6 @@ final class DocumentEditor {
         return write(key, literal, requested);
     }
 
-    /** Replaces a value as if the new one had been written in its place: in quotes it is a string. */
-    Document substitute(String key, String value) {
-        SourceNode node = editor.findOrigin(key);
-        boolean quoted =
-                node == null || editor.text.startsWith("\"", node.start) || editor.text.startsWith("'", node.start);
-        LiteralType type = quoted || !hasTypes() ? LiteralType.STRING : LiteralType.infer(value);
-        return node == null
-                ? write(key, value, type)
-                : verifyValue(key, value, type, editor.replace(node, value, type));
-    }
-
     private LiteralType chooseType(String key, String value) {
         if (isList(key))
             throw new NotEditableException(
@@ -149,7 +146,12 @@ final class DocumentEditor {
                     "is a " + (node.kind == SourceNode.Kind.LIST ? "list" : "map")
                             + " (expected: a key below it, or remove it first)");
         return verifyValue(
-                key, value, type, node == null ? editor.insert(key, value, type) : editor.replace(node, value, type));
+                key,
+                value,
+                type,
+                node == null
+                        ? editor.insert(key, value, type)
+                        : editor.replace(node, value, type).applyTo(editor.text));
     }
 
     private Document verifyValue(String key, String value, LiteralType type, String changed) {
@@ -216,8 +218,14 @@ final class DocumentEditor {
     }
 
     private Document parse(String key, String changed) {
-        Bytes bytes =
-                decoded.encoded(Splice.replace(file.text(), part.start(), part.end(), changed.replace("\n", lineEnd)));
+        return parse(
+                file,
+                key,
+                decoded.encoded(Splice.replace(file.text(), part.start(), part.end(), changed.replace("\n", lineEnd))));
+    }
+
+    /** Parses the content that an edit of a key gives a file. */
+    static Document parse(Document file, String key, Bytes bytes) {
         try {
             return file.withContent(bytes);
         } catch (InvalidDocumentException e) {

@@ -1,6 +1,7 @@
 package dev.attune.config.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.Part;
@@ -24,9 +25,12 @@ public final class DocumentStructure {
 
     private static final Shape NONE = new Shape(List.of(), "");
     private static final TextPosition NOWHERE = new TextPosition(0, 0);
+    private static final int ENTRY_BYTES = 150;
+    private static final int NAME_BYTES = 50;
 
     private final Map<String, Shape> shapes = new LinkedHashMap<>();
     private final List<KeyOutline.Entry> emptyMaps = new ArrayList<>();
+    private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Comparing the keys", 8);
 
     public DocumentStructure(Document file) {
         if (file.format() == Format.XML) collectXml(file);
@@ -39,10 +43,11 @@ public final class DocumentStructure {
             collect(single.tree(), new ArrayList<>(), scope, paths);
             KeyEditor editor = KeyEditor.create(file.format(), text);
             paths.values().forEach(path -> shapes.put(scope + "\n" + KeyPath.join(path), new Shape(path, "")));
-            for (String key : part.keys().keySet())
-                shapes.put(
-                        scope + "\n" + key,
-                        new Shape(paths.getOrDefault(KeyPath.plain(key), List.of()), editor.findTags(key)));
+            for (String key : part.keys().keySet()) {
+                String tags = editor.findTags(key);
+                memory.count(tags.length());
+                shapes.put(scope + "\n" + key, new Shape(paths.getOrDefault(KeyPath.plain(key), List.of()), tags));
+            }
         }
     }
 
@@ -52,6 +57,7 @@ public final class DocumentStructure {
             List<String> path = new ArrayList<>();
             for (SourceNode at = node; at.parent != null; at = at.parent)
                 path.add(0, Splice.relativize(at.key, at.parent.key).replaceFirst("\\[[0-9]+]$", ""));
+            memory.count(ENTRY_BYTES + 2L * node.key.length() + (long) NAME_BYTES * path.size());
             shapes.put("\n" + node.key, new Shape(path, ""));
         }
     }
@@ -59,6 +65,9 @@ public final class DocumentStructure {
     private void collect(JsonNode node, List<String> path, String scope, Map<String, List<String>> paths) {
         if (node.isEmpty() && !path.isEmpty()) {
             String key = KeyPath.join(path);
+            // An empty map also becomes an entry, which callers index by scope and key.
+            memory.count((node.isObject() ? 3L : 1L)
+                    * (ENTRY_BYTES + scope.length() + 2L * key.length() + (long) Integer.BYTES * path.size()));
             paths.put(KeyPath.plain(key), List.copyOf(path));
             if (node.isObject())
                 emptyMaps.add(new KeyOutline.Entry(key, "", "{}", LiteralType.MAP, "", scope, NOWHERE, NOWHERE));

@@ -58,8 +58,8 @@ final class JsonEditor extends KeyEditor {
     }
 
     @Override
-    String replace(SourceNode node, String value, LiteralType type) {
-        return Splice.replace(text, node.start, node.end, spell(value, type));
+    TextEdit replace(SourceNode node, String value, LiteralType type) {
+        return new TextEdit(node.start, node.end, spell(value, type));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.attune.config.edit;
 
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.Format;
 import dev.attune.model.config.KeyPath;
 import java.util.ArrayDeque;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class KeyEditor {
     private static final int ALIAS_STEPS_MAX = 64;
+    // The node, its key and lists, and its entries in the indexes.
+    private static final int NODE_BYTES = 220;
 
     final String text;
     final SourceNode root = new SourceNode(null, "", 0);
@@ -27,6 +30,8 @@ abstract class KeyEditor {
     List<String> path = List.of();
 
     private final Map<String, SourceNode> byKey = new LinkedHashMap<>();
+    // Maps, lists and overridden lines have nodes too, so the limits on keys do not limit the nodes.
+    private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Locating the keys", 4);
 
     KeyEditor(String text) {
         this.text = text;
@@ -47,8 +52,8 @@ abstract class KeyEditor {
     /** Returns the type that the format gives this spelling without quotes. */
     abstract LiteralType classify(String literal);
 
-    /** Replaces a scalar or an empty map or list. A value that is not a string is written as it is. */
-    abstract String replace(SourceNode node, String value, LiteralType type);
+    /** Returns the replacement for a scalar or an empty map or list. A value that is not a string is written as it is. */
+    abstract TextEdit replace(SourceNode node, String value, LiteralType type);
 
     /** Adds a key that has no node. */
     abstract String insert(String key, String value, LiteralType type);
@@ -63,6 +68,7 @@ abstract class KeyEditor {
 
     /** Creates a node with a name relative to its parent. */
     final SourceNode add(SourceNode parent, String name, int entryStart) {
+        memory.count((long) NODE_BYTES + parent.key.length() + name.length());
         SourceNode node = new SourceNode(parent, Splice.join(parent.key, name), entryStart);
         parent.children.add(node);
         nodes.add(node);

@@ -5,6 +5,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.Part;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -58,6 +59,10 @@ public final class KeyEdits {
 
     /** Applies an edit that may also give other keys the values that {@code mayFollow} accepts, as an anchor does. */
     public static Document apply(Document file, KeyEdit edit, BiPredicate<String, String> mayFollow) {
+        return ParseMeter.measure(() -> applyEdit(file, edit, mayFollow));
+    }
+
+    private static Document applyEdit(Document file, KeyEdit edit, BiPredicate<String, String> mayFollow) {
         requireKeys(file);
         String value = edit.value();
         if (value == null) return removeFromScope(file, edit);
@@ -200,20 +205,7 @@ public final class KeyEdits {
      * @throws AttuneException {@code FAILED_PRECONDITION} when a value cannot be replaced
      */
     public static Bytes mapped(Document file, BinaryOperator<String> change) {
-        Document result = file;
-        for (int i = 0; i < file.documents().size(); i++) {
-            Map<String, String> original = file.documents().get(i).keys();
-            for (Map.Entry<String, String> each : original.entrySet()) {
-                String old = each.getValue();
-                if (!old.equals(result.documents().get(i).keys().get(each.getKey()))) continue;
-                String value = change.apply(each.getKey(), old);
-                if (!value.equals(old))
-                    result = new DocumentEditor(
-                                    result, i, (other, now) -> now.equals(value) && old.equals(original.get(other)))
-                            .substitute(each.getKey(), value);
-            }
-        }
-        return result.bytes();
+        return file.documents().isEmpty() ? file.bytes() : new ValueRewriter(file, change).rewrite();
     }
 
     /** Returns the value that an edit with this profile would replace; empty for a new key. */

@@ -1,7 +1,9 @@
 package dev.attune.config.edit;
 
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.TextPosition;
 import java.util.ArrayDeque;
@@ -19,6 +21,7 @@ import java.util.stream.IntStream;
 /** Lists the keys of a file with their types, comments and positions. */
 public final class KeyOutline {
     private static final int COMMENT_LINES_MAX = 20;
+    private static final int ENTRY_BYTES = 100;
     private static final Pattern HASH_COMMENT = Pattern.compile("[\\s,]*+[#!]++(.*)");
     private static final Pattern SLASH_COMMENT = Pattern.compile("[\\s,]*+/[/*]++(.*?)(?:\\*/\\s*+)?");
     private static final Pattern XML_COMMENT = Pattern.compile("(?:</[^>]*+>)?\\s*+<!--((?:[^-]++|-(?!-))*+)-->\\s*+");
@@ -63,11 +66,20 @@ public final class KeyOutline {
 
     /** Returns the keys of all documents in order; none for a file without keys. */
     public static List<Entry> of(Document file) {
+        return ParseMeter.measure(() -> listEntries(file));
+    }
+
+    private static List<Entry> listEntries(Document file) {
         List<Entry> entries = new ArrayList<>();
+        DerivedMemoryLimit memory = new DerivedMemoryLimit("Listing the keys", 12);
         for (Part part : file.documents()) {
             KeyOutline outline = new KeyOutline(file, part);
             String scope = part.scope();
-            part.keys().forEach((key, value) -> entries.add(outline.describe(key, value, scope)));
+            part.keys().forEach((key, value) -> {
+                Entry entry = outline.describe(key, value, scope);
+                memory.count((long) ENTRY_BYTES + key.length() + entry.literal.length() + entry.comment.length());
+                entries.add(entry);
+            });
         }
         return entries;
     }

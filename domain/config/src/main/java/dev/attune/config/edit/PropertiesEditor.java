@@ -5,10 +5,14 @@ import java.io.StringReader;
 import java.util.LinkedHashSet;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Properties: the last line of a key counts, so that is the one changed; removal takes all of them. */
 final class PropertiesEditor extends KeyEditor {
+
+    private static final Pattern PLAIN_KEY = Pattern.compile(" *+([\\w.\\[\\]-]++)[=: \\n]");
     /** The entries that have a key and no separator. */
     private final Set<SourceNode> bare = new LinkedHashSet<>();
 
@@ -28,10 +32,10 @@ final class PropertiesEditor extends KeyEditor {
     }
 
     @Override
-    String replace(SourceNode node, String value, LiteralType type) {
+    TextEdit replace(SourceNode node, String value, LiteralType type) {
         boolean signed = text.substring(node.entryStart, node.start).matches("(?s).*[^\\\\][=:]\\s*");
         String escape = !signed && (value.startsWith("=") || value.startsWith(":")) ? "\\" : "";
-        return Splice.replace(text, node.start, node.end, (bare.contains(node) ? "=" : escape) + escaped(value, false));
+        return new TextEdit(node.start, node.end, (bare.contains(node) ? "=" : escape) + escaped(value, false));
     }
 
     @Override
@@ -61,6 +65,9 @@ final class PropertiesEditor extends KeyEditor {
     }
 
     private static @Nullable String key(String line) {
+        // Each call of the JDK's parser allocates large buffers.
+        Matcher plain = PLAIN_KEY.matcher(line);
+        if (plain.lookingAt()) return plain.group(1);
         Properties one = new Properties();
         try {
             one.load(new StringReader(line));

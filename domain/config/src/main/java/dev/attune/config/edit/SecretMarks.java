@@ -7,6 +7,7 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.KeyCounter;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.TextPosition;
@@ -55,7 +56,7 @@ public final class SecretMarks {
     /** Parses and encrypts a new content in a declared format. The plaintext of a binary file is passed as ISO 8859-1. */
     public static Document encrypt(String file, Format format, Bytes content, UnaryOperator<String> encrypt) {
         if (format == Format.BINARY) return Document.read(file, format, encryptBinary(content, encrypt));
-        Document document = encryptMarked(file, format, content, encrypt);
+        Document document = ParseMeter.measure(() -> encryptMarked(file, format, content, encrypt));
         Matcher misspelled = OTHER_CASE.matcher(document.text());
         if (document.text().indexOf('{') >= 0 && misspelled.find())
             throw TextPosition.of(document.text(), misspelled.start())

@@ -134,12 +134,12 @@ final class TomlEditor extends KeyEditor {
     }
 
     @Override
-    String replace(SourceNode node, String value, LiteralType type) {
+    TextEdit replace(SourceNode node, String value, LiteralType type) {
         if (tables.contains(node)) throw new NotEditableException(node.key, "is a table (expected: a key below it)");
         boolean singleQuotes = type == LiteralType.STRING
                 && text.charAt(node.start) == '\''
                 && value.chars().noneMatch(c -> c == '\'' || Character.isISOControl(c));
-        return Splice.replace(text, node.start, node.end, singleQuotes ? "'" + value + "'" : spell(value, type));
+        return new TextEdit(node.start, node.end, singleQuotes ? "'" + value + "'" : spell(value, type));
     }
 
     @Override

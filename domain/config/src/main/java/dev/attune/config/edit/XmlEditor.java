@@ -117,10 +117,9 @@ final class XmlEditor extends KeyEditor {
     }
 
     @Override
-    String replace(SourceNode node, String value, LiteralType type) {
+    TextEdit replace(SourceNode node, String value, LiteralType type) {
         Element element = elements.get(node);
-        if (element == null)
-            return Splice.replace(text, node.start, node.end, escapeAttribute(value, text.charAt(node.end)));
+        if (element == null) return new TextEdit(node.start, node.end, escapeAttribute(value, text.charAt(node.end)));
         if (element.closesItself()) return appendContent(element, escape(value));
         // White space and comments around the value stay.
         int from = node.start;
@@ -134,13 +133,13 @@ final class XmlEditor extends KeyEditor {
             else break;
         }
         boolean cdata = text.startsWith("<![CDATA[", from) && !value.contains("]]>") && !value.contains("\r");
-        return Splice.replace(text, from, to, cdata ? "<![CDATA[" + value + "]]>" : escape(value));
+        return new TextEdit(from, to, cdata ? "<![CDATA[" + value + "]]>" : escape(value));
     }
 
-    private String appendContent(Element element, String content) {
+    private static TextEdit appendContent(Element element, String content) {
         return element.closesItself()
-                ? Splice.replace(text, element.end - 2, element.end, ">" + content + "</" + element.name + ">")
-                : Splice.insert(text, element.contentEnd, content);
+                ? new TextEdit(element.end - 2, element.end, ">" + content + "</" + element.name + ">")
+                : new TextEdit(element.contentEnd, element.contentEnd, content);
     }
 
     @Override
@@ -165,7 +164,7 @@ final class XmlEditor extends KeyEditor {
             added = i == names.length - 1 && !attribute.isEmpty()
                     ? "<" + names[i] + attribute + "/>"
                     : "<" + names[i] + ">" + added + "</" + names[i] + ">";
-        if (before == null) return appendContent(parent, added);
+        if (before == null) return appendContent(parent, added).applyTo(text);
         if (!Splice.startsLine(text, before.start)) return Splice.insert(text, before.end, added);
         int next = Splice.skipBlanks(text, before.end);
         return Splice.insert(

@@ -164,21 +164,23 @@ final class YamlEditor extends KeyEditor {
     }
 
     @Override
-    String replace(SourceNode node, String value, LiteralType type) {
+    TextEdit replace(SourceNode node, String value, LiteralType type) {
         Tag tag = tags.get(node);
-        String changed =
+        TextEdit changed =
                 replaceValue(node, isBlock(node) ? spellBlock(node, value, type) : spellLike(node, value, type));
         if (tag == null || TYPES.getOrDefault(tag, type) == type) return changed;
         // The tag would turn the value back into the old type.
         int tagStart = text.lastIndexOf("!!", node.start);
-        Matcher property = PROPERTY.matcher(changed);
-        return tagStart >= node.entryStart && property.find(tagStart)
-                ? Splice.replace(changed, tagStart, Splice.skipBlanks(changed, property.end()), "")
+        if (tagStart < node.entryStart) return changed;
+        String tagged = text.substring(tagStart, node.start) + changed.content();
+        Matcher property = PROPERTY.matcher(tagged);
+        return property.find()
+                ? new TextEdit(tagStart, node.end, tagged.substring(Splice.skipBlanks(tagged, property.end())))
                 : changed;
     }
 
-    private String replaceValue(SourceNode node, String literal) {
-        return Splice.replace(text, node.start, node.end, node.start == node.end ? " " + literal : literal);
+    private static TextEdit replaceValue(SourceNode node, String literal) {
+        return new TextEdit(node.start, node.end, node.start == node.end ? " " + literal : literal);
     }
 
     private String spellLike(SourceNode old, String value, LiteralType type) {
@@ -239,18 +241,19 @@ final class YamlEditor extends KeyEditor {
         String literal = spell(value, type);
         if (holder.alias)
             return replaceValue(
-                    holder,
-                    "{<<: " + text.substring(holder.start, holder.end) + ", "
-                            + syntax.nest(names, literal).substring(1));
+                            holder,
+                            "{<<: " + text.substring(holder.start, holder.end) + ", "
+                                    + syntax.nest(names, literal).substring(1))
+                    .applyTo(text);
         if (holder.parent == null && holder.children.isEmpty()) {
             String lines = spellLines(names, 0, literal, names.get(0).equals("[0]"));
             if (holder.start == holder.end) return Splice.closed(text) + lines;
             if (holder.start == Splice.lineStart(text, holder.start))
-                return replaceValue(holder, lines.stripTrailing());
+                return replaceValue(holder, lines.stripTrailing()).applyTo(text);
         }
         if (holder.kind == SourceNode.Kind.SCALAR) {
             if (holder.start < holder.end || holder.requireParent().inline)
-                return replaceValue(holder, syntax.nest(names, literal));
+                return replaceValue(holder, syntax.nest(names, literal)).applyTo(text);
             return Splice.insertLines(
                     text,
                     holder.end,

@@ -70,6 +70,7 @@ public final class Document {
                 };
             }
         }
+        if (!ParseMeter.isInGroup()) countScopes();
         if (isNew) requireConditions();
         keys = syntax.hasKeys() ? Part.merged(parts) : null;
     }
@@ -82,6 +83,13 @@ public final class Document {
 
     private List<Part> whole(Map<String, String> all) {
         return List.of(new Part(all, 0, text.length()));
+    }
+
+    /** Diffs and comparisons repeat the scope of a document for each of its keys. */
+    private void countScopes() {
+        DerivedMemoryLimit memory = new DerivedMemoryLimit("Naming the profile for each key", 64);
+        for (Part each : parts)
+            memory.count((long) each.scope().length() * each.keys().size());
     }
 
     private void requireConditions() {

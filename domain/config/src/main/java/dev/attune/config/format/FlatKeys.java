@@ -66,7 +66,8 @@ final class FlatKeys {
     void put(String key, String value, TextPosition place) {
         if (key.length() > KEY_LENGTH_MAX)
             throw place.invalid("key: " + key.length() + " characters (expected: <= " + KEY_LENGTH_MAX + ")");
-        if (!keys.containsKey(key)) count(key, place);
+        boolean isNew = !keys.containsKey(key);
+        if (isNew) count(key, place);
         size.valueCharacters += value.length();
         if (size.valueCharacters > VALUE_CHARACTERS_MAX)
             throw place.invalid("values: more than " + VALUE_CHARACTERS_MAX + " characters in one file");
@@ -76,7 +77,7 @@ final class FlatKeys {
                     ErrorCode.TOO_LARGE,
                     "The keys and values of a file have more than " + size.charactersMax
                             + " characters. Use less nesting" + ParseMeter.describeHeapOption() + ".");
-        ParseMeter.count((long) KEY_BYTES + key.length() + value.length());
+        ParseMeter.count((isNew ? (long) KEY_BYTES + key.length() : 0) + value.length());
         keys.put(key, value);
     }
 

@@ -21,6 +21,8 @@ import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Counts the keys of a content without building a tree, and stops at the limit. It may count too few, for example with YAML aliases. */
 public final class KeyCounter {
+    // Longer tags are left to the parser, which limits their total length.
+    private static final int TAG_LENGTH_CHEAP = 1024;
     private static final JsonFactory JSON =
             JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
 
@@ -59,6 +61,7 @@ public final class KeyCounter {
         int keys = 0;
         while (keys <= FlatKeys.KEYS_MAX && depth <= Documents.DEPTH_MAX && !parser.checkEvent(Event.ID.StreamEnd)) {
             Event event = parser.getEvent();
+            if (YamlStarts.measureTag(event) > TAG_LENGTH_CHEAP) break;
             if (event instanceof NodeEvent) nodes[depth]++;
             if (event instanceof CollectionStartEvent) {
                 isMap[++depth] = event.is(Event.ID.MappingStart);

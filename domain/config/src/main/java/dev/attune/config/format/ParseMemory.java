@@ -10,12 +10,16 @@ public interface ParseMemory {
     /** Fails with {@code OVERLOADED} if a text of this size should not be parsed now. */
     void admit(long textBytes);
 
-    /** Opens the account of one operation. */
-    Account open();
+    /**
+     * Opens the account of one operation.
+     *
+     * @param waits whether the operation waits for memory, and so is never refused
+     */
+    Account open(boolean waits);
 
     /** The memory of one operation. Used by one thread. */
     interface Account {
-        /** Counts memory that is about to be allocated, or fails with {@code OVERLOADED}. */
+        /** Counts memory that is about to be allocated. If there is none, this waits or fails with {@code OVERLOADED}. */
         void add(long bytes);
 
         /** @param result the memory stays counted while this object is reachable; null releases it at once */

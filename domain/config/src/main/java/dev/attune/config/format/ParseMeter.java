@@ -20,12 +20,20 @@ public final class ParseMeter implements AutoCloseable {
     private static final Deque<ParseMemory> INSTALLED = new ArrayDeque<>();
 
     private final @Nullable ParseMeter outer = CURRENT.get();
-    private final ParseMemory.@Nullable Account account;
+    private final ParseMemory.Account account;
+    private final Scope scope;
     private @Nullable Object result;
     private @Nullable AttuneException refusal;
 
-    private ParseMeter(ParseMemory.@Nullable Account account) {
-        this.account = account;
+    private enum Scope {
+        SINGLE,
+        GROUP,
+        DELIVERY
+    }
+
+    private ParseMeter(ParseMemory shared, Scope scope) {
+        this.account = shared.open(scope == Scope.DELIVERY);
+        this.scope = scope;
         CURRENT.set(this);
     }
 
@@ -60,38 +68,55 @@ public final class ParseMeter implements AutoCloseable {
      * @param retained returns the part of the result that holds the memory, or null if none does
      */
     public static <T> T measure(Supplier<T> operation, Function<T, @Nullable Object> retained) {
-        ParseMemory shared = findMemory();
-        if (shared == null || isExempt()) return operation.get();
+        return measure(Scope.SINGLE, operation, retained);
+    }
 
-        try (ParseMeter meter = new ParseMeter(shared.open())) {
+    /** Runs work that parses several files and does not block. Once it has overdrawn the memory, its own results cannot get it refused. */
+    public static <T> T measure(Supplier<T> work) {
+        return measure(work, value -> null);
+    }
+
+    private static <T> T measure(Scope scope, Supplier<T> operation, Function<T, @Nullable Object> retained) {
+        ParseMemory shared = findMemory();
+        if (shared == null) return operation.get();
+        ParseMeter current = CURRENT.get();
+        if (current != null && current.scope != Scope.SINGLE) return current.run(operation);
+        try (ParseMeter meter = new ParseMeter(shared, scope)) {
             T value = meter.run(operation);
             meter.result = retained.apply(value);
             return value;
         }
     }
 
-    /** Runs operations that must not be refused, such as the delivery of a release. The caller counts the results, or drops them at once. */
-    public static <T> T exempt(Supplier<T> operations) {
-        try (ParseMeter meter = new ParseMeter(null)) {
-            return meter.run(operations);
-        }
+    /** Counts operations on a stored file as one, until they end. The caller must not retain what they parse. */
+    public static <T> T measureGroup(Supplier<T> operations) {
+        return measure(Scope.GROUP, operations, value -> null);
+    }
+
+    /**
+     * Counts a group of operations that must not be refused, such as the delivery of a release. They wait for memory, and others may wait for
+     * them, so they must not block. The caller counts what it retains.
+     */
+    public static <T> T measureDelivery(Supplier<T> operations) {
+        return measure(Scope.DELIVERY, operations, value -> null);
     }
 
     /** Refuses a long text before a parser, which may read all of it first, reports any memory. */
     static void admit(long textBytes) {
         ParseMemory shared = findMemory();
-        if (shared != null && !isExempt()) shared.admit(textBytes);
+        ParseMeter meter = CURRENT.get();
+        if (shared != null && (meter == null || meter.scope != Scope.DELIVERY)) shared.admit(textBytes);
     }
 
-    static boolean isExempt() {
+    static boolean isInGroup() {
         ParseMeter meter = CURRENT.get();
-        return meter != null && meter.account == null;
+        return meter != null && meter.scope != Scope.SINGLE;
     }
 
     /** Counts memory that the current operation is about to allocate. */
     public static void count(long bytes) {
         ParseMeter meter = CURRENT.get();
-        if (meter == null || meter.account == null) return;
+        if (meter == null) return;
         if (meter.refusal != null) throw meter.refusal;
         try {
             meter.account.add(bytes);
@@ -115,6 +140,6 @@ public final class ParseMeter implements AutoCloseable {
     @Override
     public void close() {
         CURRENT.set(outer);
-        if (account != null) account.close(result);
+        account.close(result);
     }
 }

@@ -17,7 +17,7 @@ final class TreeBudget {
         // A node needs 64 MiB for itself.
         long available = Math.max(heap / 2, heap - (64 << 20));
         // With the default heap, any stored file can be delivered. An edit or a comparison holds several trees at once.
-        return ParseMeter.isExempt() ? available / 5 * 3 : available / 8;
+        return ParseMeter.isInGroup() ? available / 5 * 3 : available / 8;
     }
 
     /** Counts maps or lists that are about to be created, or fails with {@code TOO_LARGE}. */

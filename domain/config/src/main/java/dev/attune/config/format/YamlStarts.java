@@ -5,6 +5,7 @@ import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.DocumentStartEvent;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.NodeEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.parser.Parser;
 
 /** Hands events on and remembers where in the text documents start, which no node tells. */
@@ -20,6 +21,7 @@ final class YamlStarts implements Parser {
     private int start;
     private int nodes;
     private final TreeBudget budget = new TreeBudget();
+    private final DerivedMemoryLimit tags = new DerivedMemoryLimit("Expanding the tags", 16);
 
     YamlStarts(Parser parser, String text) {
         this.parser = parser;
@@ -55,8 +57,17 @@ final class YamlStarts implements Parser {
                     1,
                     "more than " + NODES_MAX + " keys, values, lists and maps in one file");
         if (event instanceof CollectionStartEvent) budget.countContainers(1);
+        tags.count(measureTag(event));
         if (event instanceof DocumentStartEvent begins && begins.getExplicit()) start = offset(begins.getEndMark());
         return event;
+    }
+
+    /** Returns the length of an event's tag, which includes the prefix from a {@code %TAG} directive. */
+    static int measureTag(Event event) {
+        String tag = event instanceof ScalarEvent scalar
+                ? scalar.getTag()
+                : event instanceof CollectionStartEvent collection ? collection.getTag() : null;
+        return tag == null ? 0 : tag.length();
     }
 
     private int offset(Mark mark) {

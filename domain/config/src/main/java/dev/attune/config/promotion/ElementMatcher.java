@@ -1,6 +1,7 @@
 package dev.attune.config.promotion;
 
 import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * element that becomes another one, such as the password of one job in a job that was inserted before it.
  */
 final class ElementMatcher {
+    private static final int ENTRY_BYTES = 100;
     private static final Pattern NAME = Pattern.compile("[.@](?:(?:[\\w-]*[_-])?(?i:name|id|key)|\\w+(?:Name|Id))");
     private static final Pattern INDEX = Pattern.compile("\\[([0-9]{1,9})]$");
 
@@ -30,6 +32,7 @@ final class ElementMatcher {
     private final boolean xml;
     private final Set<String> checked = new LinkedHashSet<>();
     private final Map<String, Map<String, List<Integer>>> positions = new LinkedHashMap<>();
+    private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Matching the list elements", 12);
 
     /** All keys are the ids of {@link KeyPromotion}, in which the first element of an XML list has no index. */
     ElementMatcher(
@@ -52,7 +55,7 @@ final class ElementMatcher {
                         ? mayHaveMoved(id)
                         : KeyPatterns.endsSegment(id, end)
                                 && !(xml && id.charAt(end) == '[')
-                                && checked.add(id.substring(0, end))
+                                && markChecked(id.substring(0, end))
                                 && !isSafe(id.substring(0, end)))
                     throw new AttuneException(
                             ErrorCode.FAILED_PRECONDITION,
@@ -61,12 +64,19 @@ final class ElementMatcher {
         });
     }
 
+    /** Returns false if the path was checked before. */
+    private boolean markChecked(String path) {
+        if (checked.contains(path)) return false;
+        memory.count((long) ENTRY_BYTES + path.length());
+        return checked.add(path);
+    }
+
     /** Nothing identifies a scalar element, so its position counts only while the list keeps its length. */
     private boolean mayHaveMoved(String id) {
         Matcher indexed = INDEX.matcher(id);
         if (xml || !indexed.find() || !source.containsKey(id)) return false;
         String elements = id.substring(0, indexed.start()) + "[";
-        return checked.add(elements)
+        return markChecked(elements)
                 && changed.subSet(elements, elements + Character.MAX_VALUE).stream()
                         .anyMatch(each -> source.containsKey(each) != target.containsKey(each));
     }
@@ -117,6 +127,7 @@ final class ElementMatcher {
                             byValue.computeIfAbsent(found, none -> new ArrayList<>())
                                     .add(i);
                     }
+                    memory.count(absent.length() + ENTRY_BYTES * (1L + byValue.size()));
                     return byValue;
                 })
                 .getOrDefault(value, List.of());

@@ -21,7 +21,7 @@ final class SchemaBudget {
     /** Runs a compilation or validation, and counts what the library compiles meanwhile. */
     static <T> T measure(Supplier<T> call) {
         USED.remove();
-        return ParseMeter.measure(call, result -> null);
+        return ParseMeter.measure(call);
     }
 
     /** Returns what the last call on this thread compiled. */

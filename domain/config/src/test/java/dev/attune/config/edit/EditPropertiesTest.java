@@ -11,7 +11,9 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,22 @@ final class EditPropertiesTest {
                     .startsWith(file.text().substring(0, old.start() - 1))
                     .endsWith(file.text()
                             .substring(Math.min(old.end() + 1, file.text().length())));
+        });
+    }
+
+    @Test
+    void replacingManyValuesAtOnce_equalsSettingThemOneByOne() {
+        forEachFile((written, file) -> {
+            Map<String, String> values = new HashMap<>();
+            Document expected = file;
+            for (RandomFile.Value each : written.values) {
+                if (random.nextInt(3) == 0) continue;
+                String value = "v" + pick(PIECES) + pick(PIECES) + "v";
+                values.put(each.key(), value);
+                expected = KeyEdits.apply(expected, new KeyEdit(each.key(), value, LiteralType.STRING, null));
+            }
+
+            assertThat(KeyEdits.mapped(file, values::getOrDefault).toUtf8()).isEqualTo(expected.text());
         });
     }
 

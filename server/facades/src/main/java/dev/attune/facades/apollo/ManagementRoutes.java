@@ -349,7 +349,7 @@ final class ManagementRoutes implements Routes {
         return drafts.release(request.principal(), file, message.format(), emergency)
                 .thenCompose(done -> files.read(request.principal(), file, ReadLevel.LINEARIZABLE))
                 // The release is committed, so its response must not be refused.
-                .thenApply(view -> Reply.json(200, ParseMeter.exempt(() -> json(request, file, view))));
+                .thenApply(view -> Reply.json(200, ParseMeter.measureDelivery(() -> json(request, file, view))));
     }
 
     private CompletableFuture<Reply> latest(Request request, Coordinate file) {

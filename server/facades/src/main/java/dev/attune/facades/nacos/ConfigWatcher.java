@@ -5,6 +5,7 @@ import dev.attune.access.Principal;
 import dev.attune.centre.files.FileNameListener;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.subscribe.SubscriptionService;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ServedText;
 import dev.attune.http.Problems;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and watches what a client gets for a dataId. That is the file of that name, or else the file that an import made of the
- * dataId by adding a suffix. Thread-safe; never blocks.
+ * dataId by adding a suffix. Thread-safe.
  */
 final class ConfigWatcher {
     private final FollowedFiles files;
@@ -149,8 +150,12 @@ final class ConfigWatcher {
             } else {
                 absence = null;
                 dropRenamed();
-                listener.serves(convert(file, update), update);
+                deliver(file, update);
             }
+        }
+
+        private void deliver(Coordinate source, ConfigUpdate update) {
+            listener.serves(ParseMeter.measureDelivery(() -> convert(source, update)), update);
         }
 
         private void lookUpRenamed(ReadLevel level) {
@@ -169,7 +174,7 @@ final class ConfigWatcher {
                         if (found.isEmpty()) listener.serves(Optional.empty(), absent);
                         else
                             renamed = subscribe(found.get(), update -> {
-                                if (started == generation) listener.serves(convert(found.get(), update), update);
+                                if (started == generation) deliver(found.get(), update);
                             });
                     }));
         }

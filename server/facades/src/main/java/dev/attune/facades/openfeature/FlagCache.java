@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.facades.ServedText;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
@@ -51,7 +52,7 @@ final class FlagCache {
     Parsed parse(ConfigUpdate update) {
         String text = update.files().isEmpty()
                 ? FlagSet.EMPTY.text()
-                : ServedText.of(update.files().get(0));
+                : ParseMeter.measureDelivery(() -> ServedText.of(update.files().get(0)));
         if ((long) text.length() * WEIGHT > share.limit())
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,

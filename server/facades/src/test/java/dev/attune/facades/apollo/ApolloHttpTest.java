@@ -7,6 +7,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.ParseMemory;
 import dev.attune.config.format.ParseMeter;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
 import dev.attune.http.Json;
@@ -119,7 +120,7 @@ final class ApolloHttpTest {
             }
 
             @Override
-            public ParseMemory.Account open() {
+            public ParseMemory.Account open(boolean waits) {
                 return new ParseMemory.Account() {
                     @Override
                     public void add(long bytes) {}
@@ -148,6 +149,27 @@ final class ApolloHttpTest {
         } finally {
             ParseMeter.uninstall(memory);
         }
+    }
+
+    @Test
+    void management_refusedReleaseRepeatedWithAnotherTitle_isNotReportedAsReleased() throws Exception {
+        server.release("tools", "reviewed.properties", "a=1\n");
+        assertThat(manage("PUT", "/reviewed/items/a", "{\"value\":\"2\"}")).startsWith("200");
+        requireApprovals(1);
+        try {
+            assertThat(manage("POST", "/reviewed/releases", "{\"releaseTitle\":\"first\"}"))
+                    .contains("has to approve");
+            assertThat(manage("POST", "/reviewed/releases", "{\"releaseTitle\":\"second\"}"))
+                    .contains("Nothing was released");
+        } finally {
+            requireApprovals(0);
+        }
+    }
+
+    private void requireApprovals(int count) {
+        server.fileSettings
+                .put(RunningFacade.ADMIN, "prod", new EnvironmentSettings(count, List.of(), 0, 0))
+                .join();
     }
 
     @Test

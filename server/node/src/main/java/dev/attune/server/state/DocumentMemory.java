@@ -12,9 +12,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the files that requests parse and the schemas that they compile. A parsed file passes through many asynchronous steps, so it stays
- * counted until the garbage collector finds it unreachable. One operation at a time may overdraw the share, so that every permitted file can
- * be parsed, and small files have a reserve. Thread-safe.
+ * Counts the files that a node parses and the schemas that it compiles. A parsed file passes through many asynchronous steps, so it stays
+ * counted until the garbage collector finds it unreachable. One thread at a time may overdraw the share, so that every permitted file can be
+ * parsed, and small files have a reserve. Deliveries wait for their turn to overdraw, and requests are refused meanwhile. Thread-safe.
  */
 public final class DocumentMemory implements ParseMemory {
     private static final long STEP_BYTES = 32 << 10;
@@ -23,12 +23,15 @@ public final class DocumentMemory implements ParseMemory {
     private static final int SMALL_RESERVE_DIVISOR = 4;
     // Collections that may free nothing take at most a tenth of the time.
     private static final int COLLECTION_INTERVAL_FACTOR = 10;
+    private static final ThreadLocal<Boolean> IN_OPERATION = ThreadLocal.withInitial(() -> false);
 
     private final MemoryShare share;
     private final BooleanSupplier congested;
-    // Guarded by this.
+
+    // Modified only while this is locked.
     private final List<Retained> results = new ArrayList<>();
-    private @Nullable Reservation overdraft;
+    private volatile @Nullable Thread overdrawing;
+    private int waiting;
     private long smallResultBytes;
     private long retainedSinceCollection;
     private long nextCollectionNanos = System.nanoTime();
@@ -52,7 +55,9 @@ public final class DocumentMemory implements ParseMemory {
     }
 
     @Override
-    public ParseMemory.Account open() {
+    public ParseMemory.Account open(boolean waits) {
+        boolean nested = IN_OPERATION.get();
+        IN_OPERATION.set(true);
         return new ParseMemory.Account() {
             private final Reservation held = share.reservation();
             private long total;
@@ -60,14 +65,18 @@ public final class DocumentMemory implements ParseMemory {
             @Override
             public void add(long bytes) {
                 // Checked once, so that an operation is refused early or not at all.
-                if (total <= SMALL_BYTES && total + bytes > SMALL_BYTES) refuseIfCongested();
+                if (!waits && total <= SMALL_BYTES && total + bytes > SMALL_BYTES) refuseIfCongested();
                 total += bytes;
-                if (total > Math.max(MemoryShare.SMALL_BYTES, held.bytes())) grow(held, total + STEP_BYTES);
+                if (total <= Math.max(MemoryShare.SMALL_BYTES, held.bytes())) return;
+                if (waits) growOrWait(held, total + STEP_BYTES);
+                else grow(held, total + STEP_BYTES);
             }
 
             @Override
             public void close(@Nullable Object result) {
                 if (held.bytes() > 0) finish(held, result);
+                IN_OPERATION.set(nested);
+                if (!nested && isOverdrawing()) endOverdraft();
             }
         };
     }
@@ -83,6 +92,8 @@ public final class DocumentMemory implements ParseMemory {
     }
 
     private void refuseIfCongested() {
+        // A long series of edits gives way to deliveries.
+        if (isOverdrawing() && hasWaiters()) throw share.refusal();
         if (!congested.getAsBoolean()) return;
         share.countRefusal();
         throw new AttuneException(
@@ -100,15 +111,48 @@ public final class DocumentMemory implements ParseMemory {
     }
 
     private boolean tryGrow(Reservation held, long bytes) {
-        long others = share.used() - held.bytes();
-        long limit = share.limit();
-        boolean fitsReserve = bytes <= SMALL_BYTES && smallResultBytes < limit / SMALL_RESERVE_DIVISOR;
-        if (others + bytes > limit && !fitsReserve && !held.equals(overdraft)) {
-            if (overdraft != null || others >= limit) return false;
-            overdraft = held;
+        boolean fitsReserve = bytes <= SMALL_BYTES && smallResultBytes < share.limit() / SMALL_RESERVE_DIVISOR;
+        if (!fitsReserve && needsOverdraft(held, bytes)) {
+            if (overdrawing != null || waiting > 0 || share.used() - held.bytes() >= share.limit()) return false;
+            overdrawing = Thread.currentThread();
         }
         held.resize(bytes);
         return true;
+    }
+
+    /** The thread that overdraws is parsing and waits for nothing, so every wait ends. */
+    private synchronized void growOrWait(Reservation held, long bytes) {
+        if (bytes > SMALL_BYTES && needsOverdraft(held, bytes)) {
+            releaseCollected();
+            waiting++;
+            try {
+                while (overdrawing != null && needsOverdraft(held, bytes)) wait();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw share.refusal();
+            } finally {
+                waiting--;
+            }
+            if (overdrawing == null && needsOverdraft(held, bytes)) overdrawing = Thread.currentThread();
+        }
+        held.resize(bytes);
+    }
+
+    private boolean needsOverdraft(Reservation held, long bytes) {
+        return share.used() - held.bytes() + bytes > share.limit() && !isOverdrawing();
+    }
+
+    private boolean isOverdrawing() {
+        return Thread.currentThread().equals(overdrawing);
+    }
+
+    private synchronized void endOverdraft() {
+        overdrawing = null;
+        notifyAll();
+    }
+
+    private synchronized boolean hasWaiters() {
+        return waiting > 0;
     }
 
     /** Unreachable results in the old generation would otherwise keep the share of an idle node full. */
@@ -123,7 +167,7 @@ public final class DocumentMemory implements ParseMemory {
     }
 
     private synchronized void finish(Reservation held, @Nullable Object result) {
-        if (held.equals(overdraft)) overdraft = null;
+
         if (result == null) {
             held.close();
             return;

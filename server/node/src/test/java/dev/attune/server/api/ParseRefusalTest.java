@@ -115,8 +115,8 @@ final class ParseRefusalTest extends SharedNodeFixture {
         public void admit(long textBytes) {}
 
         @Override
-        public ParseMemory.Account open() {
-            int left = remaining.decrementAndGet();
+        public ParseMemory.Account open(boolean waits) {
+            int left = waits ? 1 : remaining.decrementAndGet();
             boolean refuses = left == 0 || (persistent && left < 0);
             return new ParseMemory.Account() {
                 @Override

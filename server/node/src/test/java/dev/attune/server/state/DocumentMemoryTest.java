@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -61,27 +62,55 @@ final class DocumentMemoryTest {
     }
 
     @Test
-    void fullShare_servesExemptWork_andSmallFilesUpToTheirReserve() {
+    void fullShare_servesDeliveries_andSmallFilesUpToTheirReserve() {
         fill();
 
-        assertThat(ParseMeter.exempt(() -> parse(EXPANDING))).hasSize(20_000);
+        assertThat(ParseMeter.measureDelivery(() -> parse(EXPANDING))).hasSize(20_000);
         assertThat(parse(SMALL)).hasSize(501);
         assertOverloaded(
                 () -> IntStream.range(0, 100).forEach(i -> retained.add(parse(SMALL))), "memory for documents");
     }
 
     @Test
-    void onlyOneOperationAtATime_overdrawsTheShare() {
-        ParseMemory.Account first = memory.open();
-        ParseMemory.Account second = memory.open();
-        second.add(LIMIT / 2);
-        first.add(LIMIT / 2);
+    void whileAThreadOverdraws_requestsAreRefused_andDeliveriesWait() throws Exception {
+        var request = new FutureTask<>(() -> parse(EXPANDING));
+        var delivery = new FutureTask<>(() -> ParseMeter.measureDelivery(() -> parse(EXPANDING)));
+        Thread delivering = new Thread(delivery);
+        ParseMemory.Account overdraft = memory.open(false);
+        try {
+            overdraft.add(2L * LIMIT);
+            new Thread(request).start();
+            assertThatThrownBy(request::get).hasMessageContaining("memory for documents");
 
-        assertOverloaded(() -> second.add(LIMIT), "memory for documents");
-        first.add(2L * LIMIT);
-        first.close(null);
-        second.close(null);
+            delivering.start();
+            await().until(() -> delivering.getState() == Thread.State.WAITING);
+            assertOverloaded(() -> parse(EXPANDING), "memory for documents");
+        } finally {
+            overdraft.close(null);
+        }
+
+        assertThat(delivery.get()).hasSize(20_000);
         assertThat(share.used()).isZero();
+    }
+
+    @Test
+    void delivery_isCountedUntilItEnds() {
+        long used = ParseMeter.measureDelivery(() -> {
+            parse(EXPANDING);
+            return share.used();
+        });
+
+        assertThat(used).isGreaterThan(LIMIT / 2);
+        assertThat(share.used()).isZero();
+    }
+
+    @Test
+    void workThatRetainsMoreThanTheShare_isNotRefusedForItsOwnFiles() {
+        assertThat(ParseMeter.measure(() -> {
+                    fill();
+                    return parse(EXPANDING);
+                }))
+                .hasSize(20_000);
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.attune.centre.files.FileWrites;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.files.TunedKey;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
@@ -58,33 +59,43 @@ final class FilePairReader {
      */
     CompletableFuture<Integer> read(Principal caller, PromotionScope scope, BiConsumer<Side, Side> visitor) {
         AtomicLong revision = new AtomicLong();
-        return list(caller, scope, scope.from(), revision).thenCompose(sources -> list(
-                        caller, scope, scope.to(), revision)
-                .thenCompose(targets -> {
-                    Set<Coordinate> all = new TreeSet<>(Comparator.comparing(Coordinate::toString));
-                    all.addAll(sources.keySet());
-                    all.addAll(targets.keySet());
-                    if (sources.isEmpty())
-                        throw new AttuneException(
-                                ErrorCode.NOT_FOUND,
-                                "Environment " + scope.from()
-                                        + " has no such files that you may read in both environments.");
-                    ReadLevel level = ReadLevel.atLeast(revision.get());
-                    return new AsyncLoop(writes.workers())
-                            .map(List.copyOf(all), file -> {
-                                Pointer source = sources.get(file);
-                                Pointer target = targets.get(file);
-                                if (scope.file().isEmpty()
-                                        && source != null
-                                        && target != null
-                                        && source.sha256().equals(target.sha256()))
-                                    return CompletableFuture.<Void>completedFuture(null);
-                                return readSide(caller, scope.toSource(file), source, level)
-                                        .thenAcceptBothAsync(
-                                                readSide(caller, file, target, level), visitor, writes.workers());
-                            })
-                            .thenApply(done -> all.size());
-                }));
+        return list(caller, scope, scope.from(), revision)
+                .thenCompose(
+                        sources -> list(caller, scope, scope.to(), revision).thenCompose(targets -> {
+                            Set<Coordinate> all = new TreeSet<>(Comparator.comparing(Coordinate::toString));
+                            all.addAll(sources.keySet());
+                            all.addAll(targets.keySet());
+                            if (sources.isEmpty())
+                                throw new AttuneException(
+                                        ErrorCode.NOT_FOUND,
+                                        "Environment " + scope.from()
+                                                + " has no such files that you may read in both environments.");
+                            ReadLevel level = ReadLevel.atLeast(revision.get());
+                            return new AsyncLoop(writes.workers())
+                                    .map(List.copyOf(all), file -> {
+                                        Pointer source = sources.get(file);
+                                        Pointer target = targets.get(file);
+                                        if (scope.file().isEmpty()
+                                                && source != null
+                                                && target != null
+                                                && source.sha256().equals(target.sha256()))
+                                            return CompletableFuture.<Void>completedFuture(null);
+                                        return readSide(caller, scope.toSource(file), source, level)
+                                                .thenAcceptBothAsync(
+                                                        readSide(caller, file, target, level),
+                                                        (from, to) -> visit(visitor, from, to),
+                                                        writes.workers());
+                                    })
+                                    .thenApply(done -> all.size());
+                        }));
+    }
+
+    /** Counts the memory of a comparison until it ends. */
+    private static void visit(BiConsumer<Side, Side> visitor, Side source, Side target) {
+        ParseMeter.measure(() -> {
+            visitor.accept(source, target);
+            return true;
+        });
     }
 
     /** Completes with the pointers of an environment by the address in the target, and sets the revision of that read. */

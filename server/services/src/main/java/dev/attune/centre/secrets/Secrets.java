@@ -148,7 +148,7 @@ public final class Secrets {
         if (!text.contains(ENCRYPTED_START)) return content;
         if (!format.hasKeys() || SecretSyntax.isEncryptedFile(Documents.decode(content)))
             return rewrite(content, replacement);
-        return ParseMeter.exempt(() -> KeyEdits.mapped(
+        return ParseMeter.measureGroup(() -> KeyEdits.mapped(
                 Document.stored(file.file(), format, content), (key, value) -> replace(value, replacement)));
     }
 

@@ -38,9 +38,9 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
                 + (layer == null ? 0 : (long) KEY_BYTES * layer.keys().size());
     }
 
-    /** Parses a release for subscribers, whatever the load. */
+    /** Parses a release for subscribers. Waits for memory if necessary. */
     static ParsedRelease of(Coordinate file, Pointer pointer, StoredRelease stored) {
-        return ParseMeter.exempt(() -> parseForRequest(file, pointer, stored));
+        return ParseMeter.measureDelivery(() -> parseForRequest(file, pointer, stored));
     }
 
     /** Parses a release for a single request. Fails with {@code OVERLOADED} if the node is too busy for it. */

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,6 +63,47 @@ final class ParsingLoadIT {
             await().atMost(TIMEOUT)
                     .until(() ->
                             api.send("PUT", FILES + "aliases.yaml/keys/z", "1").statusCode() < 300);
+        }
+    }
+
+    @Test
+    void textThatIsCopiedForEachKey_endsNoNode() throws Exception {
+        String name = "n".repeat(100_000);
+        Map<String, String> files = new TreeMap<>(Map.of(
+                "profile.properties",
+                        "#---\nspring.config.activate.on-cloud-platform=" + name + "\n"
+                                + join(8_000, i -> "k" + i + "=1\n"),
+                "lists.properties", "#---\n" + join(2_000, i -> "k" + i + "[0]".repeat(335) + "=1\n"),
+                "lines.properties", "a\n".repeat(1_000_000),
+                "maps.yaml",
+                        "a: &a [" + "{},".repeat(400) + "{}]\n" + "k".repeat(900) + ": [" + "*a,".repeat(500) + "1]",
+                "tag.yaml", "a: !" + name + " [" + "1,".repeat(8_000) + "1]",
+                "prefix.yaml", "...\n%TAG ! !" + name + "\n---\na: [" + "!t 1,".repeat(8_000) + "1]"));
+        try (ServerCluster cluster = prepare()) {
+            RestClient api = start(cluster, "256m");
+            for (Map.Entry<String, String> each : files.entrySet()) {
+                String file = "/apps/orders/files/" + each.getKey();
+                int status = api.send("PUT", "/api/v1/envs/test" + file, "p: 1\n" + each.getValue())
+                        .statusCode();
+                assertThat(status).as(file).isIn(201, 413);
+                if (status == 413) continue;
+
+                String compare = "/api/v1/envs/prod/compare?from=test&application=orders&file=" + each.getKey();
+                await(file).atMost(TIMEOUT).until(() -> Set.of(200, 413)
+                        .contains(api.send("GET", compare, "").statusCode()));
+            }
+        }
+    }
+
+    @Test
+    void fileWithThousandsOfSecrets_isEncryptedAndRevealed() throws Exception {
+        String content = join(10_000, i -> "k" + i + ": '{secret}v" + i + "'\n");
+        try (ServerCluster cluster = prepare()) {
+            RestClient api = start(cluster, "512m");
+            api.call("PUT", FILES + "secrets.yaml", content);
+
+            assertThat(api.withHeader("Accept", "text/plain").call("GET", FILES + "secrets.yaml?secrets=reveal", ""))
+                    .isEqualTo(content.replace("{secret}", ""));
         }
     }
 

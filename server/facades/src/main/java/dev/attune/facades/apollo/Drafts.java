@@ -99,17 +99,27 @@ final class Drafts {
                         : submitAndRelease(caller, file.environment(), found.get(), emergency));
     }
 
-    /** A release that was refused leaves its change behind, under the message of the release. */
+    /** A release that was refused leaves its change behind, under its message. A change with another message may be unrelated. */
     private CompletableFuture<Optional<Change>> findAttempt(
             Principal caller, Coordinate file, long base, String message) {
         ChangeEdit edit = new ChangeEdit(file.application(), file.cluster(), file.file(), false, base);
-        return changes.list(caller, file.environment()).thenApply(all -> all.stream()
-                .filter(each -> UNRELEASED.contains(each.state())
-                        && each.dueMillis() == 0
-                        && each.author().equals(caller.name())
-                        && each.message().equals(message)
-                        && each.edits().equals(List.of(edit)))
-                .findFirst());
+        return changes.list(caller, file.environment()).thenApply(all -> {
+            List<Change> pending = all.stream()
+                    .filter(each -> UNRELEASED.contains(each.state())
+                            && each.dueMillis() == 0
+                            && each.author().equals(caller.name())
+                            && each.edits().equals(List.of(edit)))
+                    .toList();
+            Optional<Change> attempt = pending.stream()
+                    .filter(each -> each.message().equals(message))
+                    .findFirst();
+            if (attempt.isPresent() || pending.isEmpty()) return attempt;
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Nothing was released. Your edits are in change "
+                            + pending.get(0).id() + " of " + file.environment()
+                            + ". Release that change, or repeat the earlier request with the same title and comment.");
+        });
     }
 
     private CompletableFuture<?> submitAndRelease(

@@ -75,6 +75,8 @@ public final class Backtest {
         Memory memory = Memory.start(policy.rhythm().changesPerHour(), span.fromMillis());
         Budget budget = Budget.full(20, span.fromMillis());
         Setting current = start;
+        // Creating the facts may parse a large file.
+        Facts currentFacts = facts.apply(start);
         List<Change> told = new ArrayList<>();
         TreeMap<String, Integer> codes = new TreeMap<>();
         double low = start.number();
@@ -82,7 +84,7 @@ public final class Backtest {
         int changes = 0;
         for (long i = 1; i <= count; i++) {
             long now = span.fromMillis() + i * tickMillis;
-            PolicyInputs inputs = PolicyInputs.read(policy, query.at(now), facts.apply(current));
+            PolicyInputs inputs = PolicyInputs.read(policy, query.at(now), currentFacts);
             GuardFacts around = GuardFacts.none(now)
                     .held("", "", policy.frozen(now))
                     .binding(inputs.binding())
@@ -95,6 +97,7 @@ public final class Backtest {
                 if (changes++ < CHANGES_TOLD)
                     told.add(new Change(now, current, to, decision.proposal().reason()));
                 current = to;
+                currentFacts = facts.apply(to);
                 if (!decision.proposal().urgent()) budget = budget.at(now).spend();
                 low = Math.min(low, to.number());
                 high = Math.max(high, to.number());

@@ -65,6 +65,7 @@ public final class Expression {
 
     /** Evaluates at the moment of the query. */
     public Evaluation evaluate(SignalQuery query, Facts facts) {
+        query.checkLimit();
         List<Evaluation.Input> inputs = new ArrayList<>();
         CelLateFunctionBindings functions =
                 CelLateFunctionBindings.from(Language.bindings(new Function.Context(query, facts), inputs));
@@ -74,6 +75,8 @@ public final class Expression {
             if (!Double.isFinite(value)) return new Evaluation(Double.NaN, "not a finite number", inputs);
             return new Evaluation(value, "", inputs);
         } catch (CelEvaluationException e) {
+            // An exceeded limit is not missing data.
+            query.checkLimit();
             return new Evaluation(Double.NaN, why(e), inputs);
         }
     }

@@ -12,18 +12,19 @@ import dev.attune.tuning.policy.RolloutPolicy.Stage;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.verdict.Guard;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Reads policies. Strict: unknown fields, repeated fields, aliases and anything out of bounds are mistakes with a place.
@@ -95,7 +96,12 @@ public final class PolicyReader {
         options.setCodePointLimit(LENGTH_MAX);
         List<Node> documents = new ArrayList<>();
         try {
-            for (Node document : new Yaml(new SafeConstructor(options)).composeAll(new StringReader(text))) {
+            Composer composer = new Composer(
+                    new ExpansionLimitedParser(new ParserImpl(new StreamReader(text), options)),
+                    new Resolver(),
+                    options);
+            while (composer.checkNode()) {
+                Node document = composer.getNode();
                 if (documents.size() == POLICIES_MAX)
                     throw Fields.mistake(document, "policies: more than " + POLICIES_MAX);
                 documents.add(document);

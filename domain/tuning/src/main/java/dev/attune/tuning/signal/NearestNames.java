@@ -8,13 +8,15 @@ import java.util.Map;
 /** Finds the names that a misspelt one may stand for. */
 public final class NearestNames {
     private static final int SUGGESTIONS_MAX = 3;
+    // The distance takes quadratic time, for each of thousands of names.
+    private static final int COMPARED_LENGTH = 64;
 
     private NearestNames() {}
 
     /** Returns the end of a sentence that lists the most similar names; empty if there are none. */
     public static String suggest(String wanted, Collection<String> names) {
         List<String> nearest = names.stream()
-                .map(name -> Map.entry(name, editDistance(wanted, name)))
+                .map(name -> Map.entry(name, editDistance(truncate(wanted), truncate(name))))
                 .sorted(Map.Entry.comparingByValue())
                 .limit(SUGGESTIONS_MAX)
                 .map(Map.Entry::getKey)
@@ -35,5 +37,9 @@ public final class NearestNames {
             }
         }
         return row[to.length()];
+    }
+
+    private static String truncate(String name) {
+        return name.substring(0, Math.min(name.length(), COMPARED_LENGTH));
     }
 }

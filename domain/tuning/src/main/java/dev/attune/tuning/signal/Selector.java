@@ -1,6 +1,5 @@
 package dev.attune.tuning.signal;
 
-import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.attune.model.text.RegexSize;
 import java.util.ArrayList;
@@ -47,7 +46,7 @@ public record Selector(String metric, List<Matcher> matchers) {
     }
 
     /** One condition; a label that is absent is empty. Patterns match whole values. */
-    public record Matcher(String label, Operator operator, String value, Pattern pattern) {
+    public record Matcher(String label, Operator operator, String value, LabelPattern pattern) {
         boolean accepts(String actual) {
             return switch (operator) {
                 case EQUAL -> actual.equals(value);
@@ -162,7 +161,7 @@ public record Selector(String metric, List<Matcher> matchers) {
                         "pattern: too many repetitions (expected: at most " + PATTERN_SIZE_MAX
                                 + " elements after expansion)");
             try {
-                return new Matcher(label, operator, value, Pattern.compile(pattern ? value : ""));
+                return new Matcher(label, operator, value, new LabelPattern(pattern ? value : ""));
             } catch (PatternSyntaxException e) {
                 throw new SyntaxException(valueAt, "pattern: " + e.getDescription());
             }

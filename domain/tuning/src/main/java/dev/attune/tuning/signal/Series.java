@@ -129,8 +129,7 @@ abstract class Series {
     /** The observed share of the steps in {@code first..last}; a series that reports every n steps fills n with one. */
     final double coverage(long first, long last) {
         long count = last - first + 1;
-        long observed = 0;
-        for (long step = first; step <= Math.min(last, endedStep); step++) if (observed(step)) observed++;
+        long observed = countObservedSteps(first, Math.min(last, endedStep));
         double fills = Math.max(1.0, (double) intervalMillis() / steps.millis());
         return Math.min(1.0, observed * fills / count);
     }
@@ -140,4 +139,13 @@ abstract class Series {
 
     /** Drops the older part of the history, if that frees much memory. */
     void dropOldHistory() {}
+
+    /** Returns how many of the steps have data. Visits only the retained steps, however long the window is. */
+    final long countObservedSteps(long first, long last) {
+        if (lastStep == Long.MIN_VALUE) return 0;
+        long observed = 0;
+        for (long step = Math.max(first, lastStep - Steps.FINE_STEPS); step <= Math.min(last, lastStep + 1); step++)
+            if (observed(step)) observed++;
+        return observed;
+    }
 }

@@ -46,6 +46,11 @@ public final class SignalQuery {
         return new SignalQuery(store, new ConnectedInstances(alone), new Quality(quality.coverageMin(), 1), nowMillis);
     }
 
+    /** Throws if the queries have exceeded the limit of {@link SignalStore#runLimited}. */
+    public void checkLimit() {
+        store.checkLimit();
+    }
+
     /** Returns the same query without some instances. */
     public SignalQuery without(List<String> instances) {
         TreeMap<String, ComparisonSide> others = new TreeMap<>(fleet.cohorts());
@@ -314,7 +319,7 @@ public final class SignalQuery {
     public boolean absent(Selector selector, long windowMillis) {
         long first = last - steps.count(windowMillis) + 1;
         for (Series series : store.select(selector, fleet))
-            for (long step = first; step <= last; step++) if (series.observed(step)) return false;
+            if (series.countObservedSteps(first, last) > 0) return false;
         return true;
     }
 

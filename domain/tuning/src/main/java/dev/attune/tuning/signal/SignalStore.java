@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,10 @@ public final class SignalStore {
     private List<Selector> wanted = List.of();
     private List<Plausible> plausible = List.of();
     private int keptCount;
+    // The times of the last scans of a full store. All samples of a request have the same time, so they share one scan.
+    private long discoveredScanMillis = Long.MIN_VALUE;
+    private long keptScanMillis = Long.MIN_VALUE;
+    private Runnable limitCheck = () -> {};
     private long bytes;
     private long keptBytesMax = Long.MAX_VALUE;
     private long discoveredBytesMax = Long.MAX_VALUE;
@@ -193,7 +198,9 @@ public final class SignalStore {
 
     private SampleOutcome discover(Sample sample, long nowMillis) {
         if (!discovered.containsKey(sample.series()) && discovered.size() >= limits.discoveredMax()) {
-            discovered.values().removeIf(each -> each.atMillis() < nowMillis - DISCOVERY_MILLIS);
+            if (discoveredScanMillis != nowMillis)
+                discovered.values().removeIf(each -> each.atMillis() < nowMillis - DISCOVERY_MILLIS);
+            discoveredScanMillis = nowMillis;
             if (discovered.size() >= limits.discoveredMax()) return SampleOutcome.SERIES_BUDGET;
         }
         if (!discovered.containsKey(sample.series())) {
@@ -205,6 +212,7 @@ public final class SignalStore {
     }
 
     private boolean forgetOne(long nowMillis) {
+        if (keptScanMillis == nowMillis) return false;
         for (NavigableMap<SeriesId, Series> byId : kept.values()) {
             for (Iterator<Series> each = byId.values().iterator(); each.hasNext(); ) {
                 Series series = each.next();
@@ -214,6 +222,7 @@ public final class SignalStore {
                 return true;
             }
         }
+        keptScanMillis = nowMillis;
         return false;
     }
 
@@ -240,9 +249,10 @@ public final class SignalStore {
     Stream<Series> stream(Selector selector, ConnectedInstances fleet, Predicate<Series> candidate) {
         NavigableMap<SeriesId, Series> byId = kept.get(selector.metric());
         if (byId == null) return Stream.empty();
-        return byId.values().stream()
-                .filter(candidate)
-                .filter(each -> selector.accepts(each.id, fleet.cohort(each.id.instance())));
+        return byId.values().stream().filter(candidate).filter(each -> {
+            if (!selector.matchers().isEmpty()) checkLimit();
+            return selector.accepts(each.id, fleet.cohort(each.id.instance()));
+        });
     }
 
     /** Whether any series of a metric is kept, whatever its labels. */
@@ -400,5 +410,20 @@ public final class SignalStore {
         double count = 0;
         for (double each : ((Sample.Distribution) sample).counts()) count += each;
         return count;
+    }
+
+    /** Runs queries and calls {@code check} between their steps. To stop the queries, the check throws, also on all later calls. */
+    public <T> T runLimited(Runnable check, Supplier<T> queries) {
+        Runnable outer = limitCheck;
+        limitCheck = check;
+        try {
+            return queries.get();
+        } finally {
+            limitCheck = outer;
+        }
+    }
+
+    void checkLimit() {
+        limitCheck.run();
     }
 }

@@ -52,4 +52,12 @@ public record LogTemplate(String id, List<String> tokens, long firstMillis, long
     public String text() {
         return String.join(" ", tokens);
     }
+
+    /** Returns the approximate memory of the template, with its entries in the search tree. */
+    long estimateBytes() {
+        long bytes = 600;
+        for (String each : tokens) bytes += 48L + each.length();
+        for (String each : examples) bytes += 48L + each.length();
+        return bytes;
+    }
 }

@@ -28,6 +28,7 @@ public final class LogTemplates {
 
     private final String application;
     private final int templatesMax;
+    private long bytes;
     private final Map<Integer, Branch> byLength = new TreeMap<>();
     // Least recently seen first.
     private final Map<String, Leaf> byId = new LinkedHashMap<>(16, 0.75f, true);
@@ -64,7 +65,9 @@ public final class LogTemplates {
         Branch branch = branch(tokens);
         Leaf leaf = trace.isEmpty() ? mostSimilar(branch, tokens) : same(branch, tokens);
         if (leaf == null) return create(branch, tokens, nowMillis);
+        bytes -= leaf.template.estimateBytes();
         leaf.template = leaf.template.with(tokens);
+        bytes += leaf.template.estimateBytes();
         // Moves it behind all others.
         byId.put(leaf.template.id(), leaf);
         return leaf.template;
@@ -122,6 +125,7 @@ public final class LogTemplates {
         if (byId.size() >= templatesMax) {
             Map.Entry<String, Leaf> oldest = byId.entrySet().iterator().next();
             byId.remove(oldest.getKey());
+            bytes -= oldest.getValue().template.estimateBytes();
             oldest.getValue().branch.leaves.remove(oldest.getValue());
             prune(oldest.getValue().template.tokens());
         }
@@ -129,6 +133,7 @@ public final class LogTemplates {
         LogTemplate template = new LogTemplate(id(text), tokens, nowMillis, 1, List.of(text));
         Leaf leaf = new Leaf(branch, template);
         branch.leaves.add(leaf);
+        bytes += template.estimateBytes();
         byId.put(template.id(), leaf);
         return template;
     }
@@ -151,5 +156,10 @@ public final class LogTemplates {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is part of every JDK", e);
         }
+    }
+
+    /** Returns the approximate memory of the templates. */
+    public long bytes() {
+        return bytes;
     }
 }

@@ -280,4 +280,13 @@ class PolicyReaderTest {
                 .as(mistake.getMessage())
                 .containsExactly(line, column);
     }
+
+    @Test
+    void aliasesAndTagPrefixes_countTowardsALimit() {
+        String text = "t".repeat(10_000);
+        for (String file : List.of(
+                "[&a " + text + ", *a".repeat(30) + "]",
+                "%TAG ! " + text + "\n---\n[" + "!a x, !a [], ".repeat(15) + "]"))
+            assertThatThrownBy(() -> PolicyReader.documents(file)).hasMessageContaining("aliases and tags expanded");
+    }
 }

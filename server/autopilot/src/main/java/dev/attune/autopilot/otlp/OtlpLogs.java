@@ -38,11 +38,11 @@ final class OtlpLogs {
 
     private static LogLine line(LogRecord record) {
         long nanos = record.getTimeUnixNano() != 0 ? record.getTimeUnixNano() : record.getObservedTimeUnixNano();
-        String text = text(record);
+        StringBuilder text = new StringBuilder(text(record));
         for (KeyValue each : record.getAttributesList())
             if (each.getKey().equals("exception.stacktrace"))
-                text = text + "\n" + each.getValue().getStringValue();
-        return new LogLine(nanos / 1_000_000, level(record), text);
+                text.append('\n').append(each.getValue().getStringValue());
+        return new LogLine(nanos / 1_000_000, level(record), text.toString());
     }
 
     /** An event has no body but a name, and says the rest in attributes. */

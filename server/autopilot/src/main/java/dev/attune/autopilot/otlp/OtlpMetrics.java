@@ -16,6 +16,7 @@ import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,16 +29,18 @@ final class OtlpMetrics {
     private static final int NO_RECORDED_VALUE = 1;
 
     private final Received received;
+    private final ExportMemory memory;
     private final List<Measurement> measurements = new ArrayList<>();
 
-    private OtlpMetrics(Received received) {
+    private OtlpMetrics(Received received, ExportMemory memory) {
+        this.memory = memory;
         this.received = received;
     }
 
-    static Received read(ExportMetricsServiceRequest request, Senders senders) {
+    static Received read(ExportMetricsServiceRequest request, Senders senders, ExportMemory memory) {
         Received received = new Received();
         for (ResourceMetrics each : request.getResourceMetricsList()) {
-            OtlpMetrics reader = new OtlpMetrics(received);
+            OtlpMetrics reader = new OtlpMetrics(received, memory);
             int points = 0;
             for (ScopeMetrics scope : each.getScopeMetricsList())
                 for (Metric metric : scope.getMetricsList()) {
@@ -65,15 +68,18 @@ final class OtlpMetrics {
             return;
         }
         switch (metric.getDataCase()) {
-            case GAUGE ->
-                metric.getGauge().getDataPointsList().forEach(point -> {
-                    Names names = Names.of(metric, OtlpNames.Kind.GAUGE);
+            case GAUGE -> {
+                Names names = Names.of(metric, OtlpNames.Kind.GAUGE);
+                for (NumberDataPoint point : metric.getGauge().getDataPointsList())
                     add(names, point.getAttributesList(), point.getTimeUnixNano(), Measurement.Gauge.of(number(point)));
-                });
+            }
             case SUM -> sum(metric);
             case HISTOGRAM -> histogram(metric);
             case EXPONENTIAL_HISTOGRAM -> exponential(metric);
-            case SUMMARY -> metric.getSummary().getDataPointsList().forEach(point -> summary(metric, point));
+            case SUMMARY -> {
+                Names names = Names.of(metric, OtlpNames.Kind.OTHER);
+                metric.getSummary().getDataPointsList().forEach(point -> summary(names, point));
+            }
             default -> received.refuse(1, metric.getName() + ": no data of a known kind");
         }
     }
@@ -114,6 +120,7 @@ final class OtlpMetrics {
             int bounds = point.getExplicitBoundsCount();
             int buckets = point.getBucketCountsCount();
             if (buckets != 0 && (buckets != bounds + 1 || buckets > Measurement.Histogram.VALUES_MAX)) {
+                memory.countMeasurement(metric.getName(), Map.of());
                 received.refuse(1, metric.getName() + ": " + buckets + " buckets of " + bounds + " bounds");
                 continue;
             }
@@ -209,13 +216,12 @@ final class OtlpMetrics {
         return StrictMath.pow(2, StrictMath.scalb(index + 0.5, -scale));
     }
 
-    private void summary(Metric metric, SummaryDataPoint point) {
-        Names names = Names.of(metric, OtlpNames.Kind.OTHER);
+    private void summary(Names names, SummaryDataPoint point) {
         long nanos = point.getTimeUnixNano();
         add(names.with("_count"), point.getAttributesList(), nanos, Measurement.Counter.of((double) point.getCount()));
         add(names.with("_sum"), point.getAttributesList(), nanos, Measurement.Counter.of(point.getSum()));
+        SortedMap<String, String> labels = labels(point.getAttributesList());
         for (SummaryDataPoint.ValueAtQuantile each : point.getQuantileValuesList()) {
-            SortedMap<String, String> labels = labels(point.getAttributesList());
             labels.put("quantile", Double.toString(each.getQuantile()));
             add(names, labels, nanos, Measurement.Gauge.of(each.getValue()));
         }
@@ -250,9 +256,11 @@ final class OtlpMetrics {
 
     private void add(Names names, SortedMap<String, String> labels, long nanos, Measurement.Value value) {
         long millis = Math.max(0, nanos / 1_000_000);
+        memory.countMeasurement(names.prometheus, labels);
         measurements.add(new Measurement(names.prometheus, labels, millis, value));
-        if (!names.plain.equals(names.prometheus))
-            measurements.add(new Measurement(names.plain, labels, millis, value));
+        if (names.plain.equals(names.prometheus)) return;
+        memory.countMeasurement(names.plain, labels);
+        measurements.add(new Measurement(names.plain, labels, millis, value));
     }
 
     /** What only the centre may say is renamed, as Prometheus does. */

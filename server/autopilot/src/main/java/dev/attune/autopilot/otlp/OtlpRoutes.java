@@ -1,6 +1,6 @@
 package dev.attune.autopilot.otlp;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Message;
 import dev.attune.access.Permission;
 import dev.attune.api.signals.OtlpFailure;
@@ -27,7 +27,9 @@ import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsPartialSuccess;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -45,6 +47,7 @@ public final class OtlpRoutes implements Routes {
     // A decoded message and the measurements made of it take several times its size.
     private static final int PARSING_DIVISOR = 6;
     private static final int LARGE_BYTES = 256 << 10;
+    private static final int SMALL_DECODED_BYTES = 4 << 20;
 
     private final SignalService signals;
     private final MemoryBudget memory;
@@ -77,7 +80,7 @@ public final class OtlpRoutes implements Routes {
                                 request -> export(
                                         request,
                                         ExportLogsServiceRequest.newBuilder(),
-                                        OtlpRoutes::logs,
+                                        (message, senders, limit) -> logs(message, senders),
                                         OtlpRoutes::logsAnswer)))
                         .summary(
                                 "OpenTelemetry logs (protobuf or JSON, also gzip) of instances that this token may report for."));
@@ -97,7 +100,7 @@ public final class OtlpRoutes implements Routes {
     /** Reads a message of one kind. */
     @FunctionalInterface
     private interface Reader {
-        Received read(Message message, Senders senders);
+        Received read(Message message, Senders senders, ExportMemory memory);
     }
 
     /** What is told when something was refused. */
@@ -116,15 +119,24 @@ public final class OtlpRoutes implements Routes {
                     "body: more than " + bytesMax
                             + " bytes, this node's limit for one export (derived from ATTUNE_HEAP)");
         long room = Math.min(bytesMax, (long) request.body().size() * (encoding.isEmpty() ? 1 : INFLATION_GUESS));
+        BiFunction<byte[], ExportMemory, Received> decode =
+                (plain, limit) -> reader.read(parse(plain, json, into, limit), senders, limit);
         return signals.reading(request.principal(), room, () -> {
                     byte[] plain = GzipDecoder.plain(request.body(), encoding, bytesMax);
-                    if (plain.length < LARGE_BYTES)
-                        return CompletableFuture.completedFuture(reader.read(parse(plain, json, into), senders));
+                    try {
+                        if (plain.length < LARGE_BYTES)
+                            return CompletableFuture.completedFuture(
+                                    decode.apply(plain, new ExportMemory(SMALL_DECODED_BYTES)));
+                    } catch (AttuneException e) {
+                        // A small body that expands is large work too.
+                        if (e.code() != ErrorCode.TOO_LARGE) throw e;
+                    }
                     if (LargeWork.isBacklogged()) throw LargeWork.refusal();
                     // Decompressed again, so that only the body waits in the queue.
                     return CompletableFuture.supplyAsync(
-                            () -> reader.read(
-                                    parse(GzipDecoder.plain(request.body(), encoding, bytesMax), json, into), senders),
+                            () -> decode.apply(
+                                    GzipDecoder.plain(request.body(), encoding, bytesMax),
+                                    new ExportMemory(2 * memory.parsing().limit())),
                             LargeWork::execute);
                 })
                 .thenCompose(reading -> reading)
@@ -148,15 +160,21 @@ public final class OtlpRoutes implements Routes {
                 "Content-Type: not understood (expected: " + PROTOBUF + " or " + JSON + ")");
     }
 
-    private static Message parse(byte[] plain, boolean json, Message.Builder into) {
+    private static Message parse(byte[] plain, boolean json, Message.Builder into, ExportMemory memory) {
         try {
-            if (json) OtlpJson.read(plain, into);
-            else into.mergeFrom(plain);
+            if (!json) {
+                memory.countProtobuf(plain, into.getDescriptorForType());
+                return DiscardUnknownFieldsParser.wrap(
+                                into.getDefaultInstanceForType().getParserForType())
+                        .parseFrom(plain);
+            }
+            memory.countJson(plain);
+            OtlpJson.read(plain, into);
             Message message = into.build();
             // The builder lives as long as the request.
             into.clear();
             return message;
-        } catch (InvalidProtocolBufferException e) {
+        } catch (IOException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "body: not the message that was expected", e);
         }
     }
@@ -181,8 +199,8 @@ public final class OtlpRoutes implements Routes {
         return Reply.json(200, new OtlpReceipt(refusals.count > 0 ? rejected : null));
     }
 
-    private static Received metrics(Message message, Senders senders) {
-        return OtlpMetrics.read((ExportMetricsServiceRequest) message, senders);
+    private static Received metrics(Message message, Senders senders, ExportMemory memory) {
+        return OtlpMetrics.read((ExportMetricsServiceRequest) message, senders, memory);
     }
 
     private static Received logs(Message message, Senders senders) {

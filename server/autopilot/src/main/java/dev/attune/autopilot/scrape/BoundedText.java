@@ -11,17 +11,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Receives a body as text, and breaks off when it is longer, or takes longer, than it may. */
 public final class BoundedText implements HttpResponse.BodySubscriber<String> {
     private final int bytesMax;
     private final Duration timeMax;
+    private final LongPredicate reserve;
     private final CompletableFuture<String> text = new CompletableFuture<>();
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private Flow.@Nullable Subscription subscription;
 
     public BoundedText(int bytesMax, Duration timeMax) {
+        this(bytesMax, timeMax, bytes -> true);
+    }
+
+    /** @param reserve returns whether there is memory for a body of this size */
+    BoundedText(int bytesMax, Duration timeMax, LongPredicate reserve) {
+        this.reserve = reserve;
         this.bytesMax = bytesMax;
         this.timeMax = timeMax;
     }
@@ -48,6 +56,10 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
         for (ByteBuffer part : parts) {
             if (received.size() + part.remaining() > bytesMax) {
                 text.completeExceptionally(new IOException("body: more than " + bytesMax + " bytes"));
+                return;
+            }
+            if (!reserve.test((long) received.size() + part.remaining())) {
+                text.completeExceptionally(new IOException("body: the memory for responses is full"));
                 return;
             }
             byte[] bytes = new byte[part.remaining()];

@@ -1,5 +1,7 @@
 package dev.attune.autopilot.scrape;
 
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,11 +17,18 @@ final class MetricsPages {
             "application/openmetrics-text;version=1.0.0;q=0.9,text/plain;version=0.0.4;q=0.8";
 
     private final Duration timeout;
+    private final MemoryShare memory;
     // Made when there is a target: it loads all of TLS, which most nodes would carry for nothing.
     private @Nullable HttpClient http;
 
     /** @param timeout for a whole page, from connecting to its last byte */
     MetricsPages(Duration timeout) {
+        this(timeout, Math.max(BYTES_MAX, Runtime.getRuntime().maxMemory() / 16));
+    }
+
+    /** @param totalBytesMax the limit for all responses that are being received or parsed */
+    MetricsPages(Duration timeout, long totalBytesMax) {
+        this.memory = new MemoryShare("scrapes", () -> totalBytesMax);
         this.timeout = timeout;
     }
 
@@ -31,11 +40,23 @@ final class MetricsPages {
                 .build();
         HttpClient client = http();
         long asked = System.nanoTime();
-        return client.sendAsync(
-                        request, head -> new BoundedText(BYTES_MAX, timeout.minusNanos(System.nanoTime() - asked)))
+        Reservation held = memory.reservation();
+        CompletableFuture<String> page = new CompletableFuture<>();
+        client.sendAsync(
+                        request,
+                        head -> new BoundedText(
+                                BYTES_MAX, timeout.minusNanos(System.nanoTime() - asked), held::tryResize))
                 .thenCompose(answer -> answer.statusCode() == 200
                         ? CompletableFuture.completedFuture(answer.body())
-                        : CompletableFuture.failedFuture(new IOException("status " + answer.statusCode())));
+                        : CompletableFuture.failedFuture(new IOException("status " + answer.statusCode())))
+                .whenComplete((body, failure) -> {
+                    // The caller parses the response during the completion.
+                    try (held) {
+                        if (failure == null) page.complete(body);
+                        else page.completeExceptionally(failure);
+                    }
+                });
+        return page;
     }
 
     private synchronized HttpClient http() {

@@ -14,11 +14,16 @@ import java.util.TreeMap;
  * counted. One text, one thread.
  */
 final class PrometheusText {
+    private static final int LINE_LABELS_MAX = 256;
+    // A label or bucket of a few characters takes about 150 bytes.
+    private static final long ELEMENTS_MAX = Runtime.getRuntime().maxMemory() / 2_048;
+
     private final Map<String, String> types = new TreeMap<>();
     private final List<Measurement> measurements = new ArrayList<>();
     private final Map<Series, TreeMap<Double, Double>> buckets = new LinkedHashMap<>();
     private final int most;
     private int malformed;
+    private long elements;
 
     private record Series(String name, SortedMap<String, String> labels) {}
 
@@ -56,6 +61,7 @@ final class PrometheusText {
         }
         try {
             if (measurements.size() + buckets.size() >= most) throw new IllegalArgumentException("too many samples");
+            if (elements >= ELEMENTS_MAX) throw new IllegalArgumentException("too many labels and buckets");
             new Line(line).read();
         } catch (IllegalArgumentException e) {
             malformed++;
@@ -89,6 +95,7 @@ final class PrometheusText {
             while (true) {
                 skipBlanks();
                 if (peek() == '}') break;
+                if (labels.size() == LINE_LABELS_MAX) throw new IllegalArgumentException("too many labels");
                 int start = at;
                 while (at < text.length() && text.charAt(at) != '=') at++;
                 String name = text.substring(start, at).strip();
@@ -167,6 +174,7 @@ final class PrometheusText {
             String bound = without.remove("le");
             if (bound == null) throw new IllegalArgumentException("a bucket without le");
             Series series = new Series(name.substring(0, name.length() - suffix.length()), without);
+            elements += buckets.containsKey(series) ? 1 : labels.size();
             buckets.computeIfAbsent(series, none -> new TreeMap<>()).put(number(bound), value);
             return;
         }
@@ -197,6 +205,7 @@ final class PrometheusText {
     }
 
     private void add(String name, SortedMap<String, String> labels, Measurement.Value value) {
+        elements += labels.size();
         measurements.add(new Measurement(name, labels, 0, value));
     }
 }

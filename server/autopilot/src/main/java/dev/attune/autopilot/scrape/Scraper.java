@@ -101,7 +101,8 @@ public final class Scraper {
         });
     }
 
-    private void take(ScrapeTarget target, @Nullable String page, @Nullable Throwable failure) {
+    // One response at a time, because its measurements take many times its size.
+    private synchronized void take(ScrapeTarget target, @Nullable String page, @Nullable Throwable failure) {
         List<Measurement> measurements = new ArrayList<>();
         if (page != null)
             measurements.addAll(PrometheusText.read(page, SAMPLES_MAX).measurements());

@@ -37,7 +37,7 @@ final class AppSignals {
     private static final int WATCHES_MAX = 32;
     private static final int BASE_BYTES = 8 << 10;
     private static final int SOURCE_BYTES = 400;
-    private static final int TEMPLATE_BYTES = 2 << 10;
+
     private static final int LOG_COUNTER_BYTES = 200;
     private static final String VERSION = "service.version";
 
@@ -166,8 +166,7 @@ final class AppSignals {
     }
 
     private void measureLogs() {
-        logBytes = (long) TEMPLATE_BYTES * Math.min(templateLevels.size(), LogTemplates.TEMPLATES_MAX)
-                + (long) LOG_COUNTER_BYTES * logs.counterCount();
+        logBytes = templates.bytes() + (long) LOG_COUNTER_BYTES * logs.counterCount();
     }
 
     /** Estimates the memory of this application's signals. */

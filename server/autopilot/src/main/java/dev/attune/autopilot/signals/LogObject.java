@@ -88,6 +88,8 @@ public final class LogObject {
         if (!object.isObject()) return object.toString();
         String text = first(object, TEXTS);
         if (text.isEmpty()) text = fields(object);
+        // The line is truncated before the stack trace, and searching a long text for it takes quadratic time.
+        if (text.length() >= LogLine.TEXT_MAX) return text;
         String stack = first(object, STACKS);
         return stack.isEmpty() || text.contains(stack) ? text : text + "\n" + stack;
     }

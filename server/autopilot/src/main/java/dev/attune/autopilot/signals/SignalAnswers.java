@@ -46,6 +46,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
     private static final int POINTS_MAX = 720;
     private static final int SHOWN_MAX = 2_000;
     private static final int EVALUATIONS_MAX = 20_000;
+    private static final int BY_INSTANCE_BYTES_MAX = 16 << 20;
 
     private final SignalNode node;
     private final LeaderSignalStore signals;
@@ -177,20 +178,30 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         signals.want(scope, "tile/" + text, expression.selectors(), now + TILE_MILLIS);
         boolean alone = asked.path("by").asText("").equals("instance");
         String since = since(scope);
-        return signals.ask(scope, now, view -> {
-            // People want to see what one instance says, too.
-            Quality quality = new Quality(Quality.DEFAULT.coverageMin(), 1);
-            SignalQuery query = new SignalQuery(view.store(), view.fleet(), quality, now);
-            QueryResponse.Result total = evaluate(expression, query, window, points);
-            if (!alone) return new QueryResponse(text, total, null, since);
-            List<QueryResponse.Instance> byInstance = new ArrayList<>();
-            for (String id : instances(view, expression)) {
-                if (byInstance.size() * Math.max(1, points) >= EVALUATIONS_MAX) break;
-                byInstance.add(
-                        new QueryResponse.Instance(id, evaluate(expression, query.onInstance(id), window, points)));
-            }
-            return new QueryResponse(text, total, byInstance, since);
-        });
+        return signals.ask(
+                scope,
+                now,
+                view -> QueryTimeout.run(view.store(), () -> {
+                    // People want to see what one instance says, too.
+                    Quality quality = new Quality(Quality.DEFAULT.coverageMin(), 1);
+                    SignalQuery query = new SignalQuery(view.store(), view.fleet(), quality, now);
+                    QueryResponse.Result total = evaluate(expression, query, window, points);
+                    if (!alone) return new QueryResponse(text, total, null, since);
+                    List<QueryResponse.Instance> byInstance = new ArrayList<>();
+                    long bytes = 0;
+                    for (String id : instances(view, expression)) {
+                        if (byInstance.size() * Math.max(1, points) >= EVALUATIONS_MAX) break;
+                        QueryResponse.Result result = evaluate(expression, query.onInstance(id), window, points);
+                        bytes += Json.write(result).size();
+                        if (bytes > BY_INSTANCE_BYTES_MAX)
+                            throw new AttuneException(
+                                    ErrorCode.TOO_LARGE,
+                                    "The results by instance exceed " + BY_INSTANCE_BYTES_MAX
+                                            + " bytes. Use a simpler expression.");
+                        byInstance.add(new QueryResponse.Instance(id, result));
+                    }
+                    return new QueryResponse(text, total, byInstance, since);
+                }));
     }
 
     /** Who is connected, and who is not and sends what the expression reads. */

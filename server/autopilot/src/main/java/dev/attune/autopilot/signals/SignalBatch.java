@@ -21,7 +21,7 @@ public record SignalBatch(SignalOrigin source, List<Measurement> measurements, L
     public long bytes() {
         long bytes = 200;
         for (Measurement each : measurements) {
-            bytes += 100 + 60L * each.labels().size();
+            bytes += 100L + each.name().length() + 60L * each.labels().size();
             if (each.value() instanceof Measurement.Histogram spread) bytes += 16L * spread.values().length;
         }
         for (LogLine each : lines) bytes += 20 + 2L * each.text().length();

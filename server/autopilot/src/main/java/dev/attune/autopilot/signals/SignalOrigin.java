@@ -24,6 +24,7 @@ public record SignalOrigin(SignalScope scope, String instance, SortedMap<String,
     private static final int LENGTH_MAX = 256;
 
     public SignalOrigin {
+        if (instance.length() > LENGTH_MAX) instance = instance.substring(0, LENGTH_MAX);
         SortedMap<String, String> kept = new TreeMap<>();
         for (Map.Entry<String, String> each : attributes.entrySet())
             if (kept.size() < ATTRIBUTES_MAX

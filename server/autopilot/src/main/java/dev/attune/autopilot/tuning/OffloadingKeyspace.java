@@ -3,11 +3,13 @@ package dev.attune.autopilot.tuning;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
 import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -41,8 +43,13 @@ final class OffloadingKeyspace implements Keyspace {
         return keyspace.watch(spec, sink);
     }
 
-    private CompletableFuture<CommandResult> aside(CompletableFuture<CommandResult> answer) {
+    private <T> CompletableFuture<T> aside(CompletableFuture<T> answer) {
         // A failure goes the same way, as what follows it is work too.
         return answer.handleAsync((result, failure) -> answer, workers).thenCompose(same -> same);
+    }
+
+    @Override
+    public CompletableFuture<Long> measure(List<KeyRange> ranges) {
+        return aside(keyspace.measure(ranges));
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.verdicts;
 
+import dev.attune.http.memory.SoftCache;
 import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.policy.GuardSpec;
 import dev.attune.tuning.policy.HttpMetrics;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the guards of rollouts. Safe to share between threads. */
 public final class Guards {
     private @Nullable PolicyReader reader;
+    // A rollout reads the same text for each of its applications, and each retains the selectors.
+    private final SoftCache<String, List<GuardSpec>> parsed = new SoftCache<>(8);
 
     /** The guards of a text; what is no list of guards fails with {@code INVALID_ARGUMENT} and the place. */
     public synchronized List<GuardSpec> read(String text) {
@@ -21,7 +24,12 @@ public final class Guards {
             made = new PolicyReader(new Language());
             reader = made;
         }
-        return made.guards(text);
+        List<GuardSpec> guards = parsed.get(text);
+        if (guards == null) {
+            guards = List.copyOf(made.guards(text));
+            parsed.put(text, guards);
+        }
+        return guards;
     }
 
     /** The series that they read. */

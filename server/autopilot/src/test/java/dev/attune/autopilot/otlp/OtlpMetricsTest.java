@@ -1,6 +1,7 @@
 package dev.attune.autopilot.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.attune.access.FilePermissions;
@@ -38,7 +39,7 @@ final class OtlpMetricsTest {
                 + "\"scopeMetrics\":[{\"metrics\":[" + metrics + "]}]}]}";
         ExportMetricsServiceRequest.Builder request = ExportMetricsServiceRequest.newBuilder();
         OtlpJson.read(json.getBytes(StandardCharsets.UTF_8), request);
-        return OtlpMetrics.read(request.build(), SENDERS);
+        return OtlpMetrics.read(request.build(), SENDERS, new ExportMemory(1 << 20));
     }
 
     private static Measurement one(String metrics) {
@@ -152,5 +153,24 @@ final class OtlpMetricsTest {
                                 + "\"NaN\",\"flags\":1,\"exemplars\":[{\"traceId\":\"00ff\",\"asDouble\":1}]}]}}")
                         .value())
                 .isInstanceOf(Measurement.Gauge.class);
+    }
+
+    @Test
+    void nameRepeatedForEachPoint_countsTowardsTheLimit() {
+        assertThatThrownBy(() -> read("{\"name\":\"" + "m".repeat(10_000) + "\",\"summary\":{\"dataPoints\":["
+                        + "{},".repeat(100) + "{}]}}"))
+                .hasMessageContaining("when decoded");
+    }
+
+    @Test
+    void emptyMessages_areCountedBeforeDecoding() {
+        assertThatThrownBy(() -> new ExportMemory(10_000)
+                        .countProtobuf(
+                                "\n\0".repeat(500).getBytes(StandardCharsets.UTF_8),
+                                ExportMetricsServiceRequest.getDescriptor()))
+                .hasMessageContaining("when decoded");
+        assertThatThrownBy(() ->
+                        new ExportMemory(10_000).countJson("{}".repeat(500).getBytes(StandardCharsets.UTF_8)))
+                .hasMessageContaining("when decoded");
     }
 }

@@ -93,4 +93,14 @@ final class MetricsPagesTest {
             assertThat(page).failsWithin(PATIENCE).withThrowableThat().withMessageContaining("more than 8388608 bytes");
         }
     }
+
+    @Test
+    void responseAboveTheSharedMemory_fails() throws IOException {
+        CompletableFuture<String> page =
+                new MetricsPages(PATIENCE, 1_000).fetch(URI.create("http://127.0.0.1:" + instance.getLocalPort()));
+        try (Socket asker = instance.accept()) {
+            answer(asker, "200 OK", 20_000, "#".repeat(20_000));
+            assertThat(page).failsWithin(PATIENCE).withThrowableThat().withMessageContaining("memory");
+        }
+    }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.signal.Measurement;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class PrometheusTextTest {
@@ -81,5 +83,13 @@ final class PrometheusTextTest {
         PrometheusText.Page page = PrometheusText.read("a 1\nb{x=\"1\nc{y} 2\n{} 3\nd one\ne{a=\"b\"} 4\nf 5\n", 2);
         assertThat(page.measurements()).extracting(Measurement::name).containsExactly("a", "e");
         assertThat(page.malformed()).isEqualTo(5);
+    }
+
+    @Test
+    void lineWithTooManyLabels_isSkipped() {
+        String line = IntStream.range(0, 300)
+                .mapToObj(i -> "k" + i + "=\"\"")
+                .collect(Collectors.joining(",", "m{", "} 1\n"));
+        assertThat(PrometheusText.read(line + "up 1", 10).measurements()).hasSize(1);
     }
 }

@@ -1,16 +1,24 @@
 package dev.attune.autopilot.signals;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
+import dev.attune.tuning.expression.Facts;
+import dev.attune.tuning.expression.Language;
+import dev.attune.tuning.signal.Quality;
 import dev.attune.tuning.signal.SampleOutcome;
+import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.Steps;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** The metrics of all applications together stay within their share of the memory budget. */
@@ -77,5 +85,32 @@ class SignalMemoryTest {
             measurements.add(new Measurement(metric, new TreeMap<>(Map.of("uri", "/orders/" + i)), now, value));
         SignalOrigin origin = new SignalOrigin(new SignalScope("prod", application), "i1", new TreeMap<>(), "otlp");
         return store.take(List.of(new SignalBatch(origin, measurements, List.of())), now);
+    }
+
+    @Test
+    void longLogTemplates_countWithTheirSize() {
+        SignalOrigin origin = new SignalOrigin(
+                new SignalScope("prod", "orders"), "i".repeat(1_000), Collections.emptySortedMap(), "jsonl");
+        store.take(
+                List.of(new SignalBatch(
+                        origin, List.of(), List.of(new LogLine(0, "ERROR", "at " + "x".repeat(15_000) + "(")))),
+                NOW);
+        assertThat(share.used()).isGreaterThan(30_000);
+        assertThat(origin.instance()).hasSize(256);
+    }
+
+    @Test
+    void queryPastItsTimeout_failsAndLeavesTheStoreUsable() {
+        send("orders", "up", 30, Measurement.Gauge.of(1), NOW);
+        var expression = new Language().compile("count(up{a!='b'})", Language.Result.NUMBER);
+        var view = store.ask(new SignalScope("prod", "orders"), NOW, same -> same);
+        var query = new SignalQuery(view.store(), view.fleet(), Quality.DEFAULT, NOW);
+        AtomicLong nanos = new AtomicLong();
+        assertThatThrownBy(() -> QueryTimeout.run(
+                        view.store(),
+                        () -> nanos.addAndGet(1_000_000_000),
+                        () -> expression.evaluate(query, Facts.NONE)))
+                .hasMessageContaining("more than 10 seconds");
+        assertThat(expression.evaluate(query, Facts.NONE).isMissing()).isFalse();
     }
 }

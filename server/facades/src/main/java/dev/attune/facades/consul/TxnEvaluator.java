@@ -1,8 +1,6 @@
 package dev.attune.facades.consul;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.facades.consul.LockChecker.LockState;
-import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -21,12 +19,14 @@ final class TxnEvaluator {
     static final long UNCOMMITTED = Long.MAX_VALUE;
 
     private static final long RESULT_BYTES_MAX = 8 << 20;
+    // The JSON around the key and the value.
+    private static final long ENTRY_BYTES = 128;
 
     private final Map<Bytes, ConsulEntry> original;
     private final TreeMap<Bytes, ConsulEntry> entries;
     private final long revision;
     private final TxnWrites writes = new TxnWrites();
-    private final List<ObjectNode> results = new ArrayList<>();
+    private final List<TxnOutcome.Result> results = new ArrayList<>();
     private final Map<Integer, String> errors = new TreeMap<>();
     private long resultBytes;
 
@@ -149,12 +149,13 @@ final class TxnEvaluator {
     }
 
     private void addResult(ConsulEntry entry, boolean withValue) {
-        resultBytes += entry.stored().key().size()
+        resultBytes += ENTRY_BYTES
+                + entry.stored().key().size()
                 + (withValue ? entry.stored().value().size() : 0);
         if (revision == UNCOMMITTED && resultBytes > RESULT_BYTES_MAX)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE, "This transaction would return more than 8 MiB. Nothing was changed.");
-        results.add(Json.object().set("KV", entry.json(withValue)));
+        results.add(new TxnOutcome.Result(entry, withValue));
     }
 
     /** Returns the operations that store the outcome; none if a step failed. */

@@ -1,5 +1,6 @@
 package dev.attune.facades.consul;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.http.Json;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param errors the messages by the position of their step; empty if the transaction was applied
  */
-record TxnOutcome(List<ObjectNode> results, Map<Integer, String> errors, long revision) {
+record TxnOutcome(List<Result> results, Map<Integer, String> errors, long revision) {
     TxnOutcome {
         results = List.copyOf(results);
         errors = Map.copyOf(errors);
@@ -22,7 +23,7 @@ record TxnOutcome(List<ObjectNode> results, Map<Integer, String> errors, long re
     Reply toReply() {
         ObjectNode response = Json.object().putNull("Results").putNull("Errors");
         if (errors.isEmpty()) {
-            response.putArray("Results").addAll(results);
+            response.putPOJO("Results", results);
             return Reply.json(200, response);
         }
         ArrayNode list = response.putArray("Errors");
@@ -30,5 +31,13 @@ record TxnOutcome(List<ObjectNode> results, Map<Integer, String> errors, long re
                 .forEach((position, message) ->
                         list.addObject().put("OpIndex", position).put("What", message));
         return Reply.json(409, response);
+    }
+
+    /** One result. Its JSON tree is several times as large, and exists only while it is written. */
+    record Result(ConsulEntry entry, boolean withValue) {
+        @JsonValue
+        ObjectNode toJson() {
+            return Json.object().set("KV", entry.json(withValue));
+        }
     }
 }

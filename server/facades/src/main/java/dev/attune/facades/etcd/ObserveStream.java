@@ -20,6 +20,7 @@ final class ObserveStream implements GrpcMethod.Inbound {
 
     @Override
     public void message(byte[] bytes) {
+        if (turns != null) throw RequestMapper.invalid("several requests on one stream (expected: 1)");
         LeaderRequest asked = GrpcMethod.parse(LeaderRequest.parser(), bytes);
         LockQueue found = new LockQueue(keys, call.principal(), RequestMapper.bytes(asked.getName()));
         turns = found;

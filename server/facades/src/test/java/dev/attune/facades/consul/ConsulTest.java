@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -443,5 +445,20 @@ final class ConsulTest {
 
         call("DELETE", KV + "a/b", "");
         assertThat(call("GET", KV + "a/b?raw" + wait, "")).isEqualTo("404 ");
+    }
+
+    @Test
+    void repeatedTreesOfTinyKeys_countTowardsTheResultLimit() throws Exception {
+        for (int from = 0; from < 1_100; from += 50)
+            call(
+                    "PUT",
+                    "/v1/txn",
+                    IntStream.range(from, from + 50)
+                            .mapToObj(key -> "{\"KV\":{\"Verb\":\"set\",\"Key\":\"" + key + "\"}}")
+                            .toList()
+                            .toString());
+        String trees =
+                Collections.nCopies(64, "{\"KV\":{\"Verb\":\"get-tree\"}}").toString();
+        assertThat(call("PUT", "/v1/txn", trees).substring(0, 3)).isEqualTo("413");
     }
 }

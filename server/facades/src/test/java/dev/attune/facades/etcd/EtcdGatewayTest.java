@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -158,6 +159,20 @@ final class EtcdGatewayTest {
         } finally {
             etcd.setLeaderKnown(true);
         }
+        awaitWatches(0);
+    }
+
+    @Test
+    void nestedTransactions_shareALimitOnRanges() throws Exception {
+        String inner =
+                "{'request_txn':{'compare':" + Collections.nCopies(30, "{'key':'YQ==','range_end':'eg=='}") + "}}";
+        assertThat(post("/v3/kv/txn", "{'success':" + Collections.nCopies(30, inner) + "}"))
+                .contains("too many operations");
+    }
+
+    @Test
+    void observe_takesOneRequest() throws Exception {
+        assertThat(post("/v3/election/observe", "{'name':'b25l'}".repeat(2))).contains("several requests");
         awaitWatches(0);
     }
 }

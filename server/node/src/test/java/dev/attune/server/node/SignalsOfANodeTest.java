@@ -65,6 +65,27 @@ final class SignalsOfANodeTest {
         return rest.send("POST", path, body, HttpResponse.BodyHandlers.ofByteArray());
     }
 
+    @Test
+    void shortRequestsOnLargeFiles_areRefusedBeforeTheirResultsAddUp() throws Exception {
+        RestClient rest = RestClient.of("127.0.0.1:" + node.apiPort()).withToken(administrator);
+        String app = "/api/v1/envs/prod/apps/large/";
+        var text = HttpResponse.BodyHandlers.ofString();
+        for (int i = 0; i < 3; i++) {
+            String yaml = "k".repeat(1_000) + ": [" + "1,".repeat(6_000) + "1]";
+            rest.send("PUT", app + "files/" + i + ".yaml", yaml.getBytes(StandardCharsets.UTF_8), text);
+            rest.send(
+                    "PUT",
+                    app + "files/a.properties",
+                    ("k=" + i + "x".repeat(1_500_000)).getBytes(StandardCharsets.UTF_8),
+                    text);
+        }
+        assertThat(List.of(
+                        rest.send("GET", app + "unused-keys", new byte[0], text).statusCode(),
+                        rest.send("GET", app + "tune/timeline?key=k&file=a.properties", new byte[0], text)
+                                .statusCode()))
+                .containsOnly(413);
+    }
+
     private JsonNode get(String application, String more) throws Exception {
         String path = "/api/v1/envs/prod/apps/" + application + "/signals" + more;
         HttpResponse<byte[]> response = RestClient.of("127.0.0.1:" + node.apiPort())

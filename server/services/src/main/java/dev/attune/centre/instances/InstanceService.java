@@ -8,6 +8,8 @@ import dev.attune.centre.instances.InstanceDirectory.Selection;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -23,6 +26,9 @@ import java.util.stream.Stream;
  * never blocks.
  */
 public final class InstanceService {
+    private static final int UNUSED_BYTES_MAX = 16 << 20;
+    private static final int UNUSED_ENTRY_BYTES = 64;
+
     private final InstanceDirectory directory;
     private final FileService files;
 
@@ -110,6 +116,7 @@ public final class InstanceService {
                     Set<String> read = new HashSet<>();
                     usage.value().forEach(each -> read.addAll(each.keys()));
                     List<Unused.Key> unused = new ArrayList<>();
+                    AtomicLong bytes = new AtomicLong();
                     return files.list(caller, environment, application, ReadLevel.LINEARIZABLE)
                             .thenCompose(listing -> {
                                 CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
@@ -122,10 +129,22 @@ public final class InstanceService {
                                                         .orElse(Map.of())
                                                         .keySet())
                                                     if (!read.contains(key))
-                                                        unused.add(new Unused.Key(each.file(), key));
+                                                        unused.add(
+                                                                countUnused(new Unused.Key(each.file(), key), bytes));
                                             });
                                 return chain.thenApply(done -> usage.map(parts -> new Unused(reporting, unused)));
                             });
                 });
+    }
+
+    private static Unused.Key countUnused(Unused.Key unused, AtomicLong bytes) {
+        int size = UNUSED_ENTRY_BYTES
+                + unused.key.length()
+                + unused.file.file().length()
+                + unused.file.cluster().length();
+        if (bytes.addAndGet(size) > UNUSED_BYTES_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE, "The list of unused keys exceeds " + UNUSED_BYTES_MAX + " bytes.");
+        return unused;
     }
 }

@@ -14,6 +14,7 @@ final class KeyAccessChecker {
 
     /** Returns the operation, limited to the users' keys, if the caller may run every part of it, in both branches of a transaction. */
     static Operation confine(Principal caller, Operation operation) {
+        if (operation instanceof Operation.Txn txn) TxnSizeChecker.check(txn);
         Operation confined = UserKeys.confine(operation);
         if (!caller.may(Permission.PUBLISH)) check(caller, confined);
         return confined;

@@ -19,10 +19,13 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.store.StagedTxn;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Rollouts for callers, who must be allowed to do to every file of a rollout what they do to it: else it looks as if it
@@ -82,10 +85,20 @@ public final class RolloutService {
         for (FileUpdate each : files)
             if (each instanceof FileUpdate.Earlier) caller.require(each.file(), Verb.ROLLBACK);
             else caller.require(each.file(), Verb.EDIT, Verb.RELEASE);
+        Set<Coordinate> seen = new HashSet<>();
+        for (FileUpdate each : files)
+            if (!seen.add(each.file()))
+                throw new AttuneException(ErrorCode.INVALID_ARGUMENT, each.file() + ": twice in one change");
+        AtomicLong bytes = new AtomicLong();
         List<FileBatch.Item> items = new ArrayList<>();
         CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
         for (FileUpdate each : files)
-            read = read.thenCompose(done -> item(each)).thenAccept(items::add);
+            read = read.thenCompose(done -> item(each)).thenAccept(item -> {
+                // A short key edit yields the whole content of its file.
+                if (item instanceof FileBatch.Item.Put put)
+                    StagedTxn.requireSize(bytes.addAndGet(put.text().size()));
+                items.add(item);
+            });
         return read.thenCompose(
                 done -> rollouts.start(environment, how, RolloutRequest.Source.of(items), caller.name()));
     }

@@ -145,7 +145,8 @@ final class TransitionWriter {
         List<Bytes> keys = new ArrayList<>();
         for (PointerMove each : moves) {
             keys.add(FileKeys.pointer(each.file()));
-            keys.add(FileKeys.release(each.file(), Math.max(1, each.stable())));
+            // Only a pointer that moves to another release needs its content hash.
+            if (needsRelease(each)) keys.add(FileKeys.release(each.file(), each.stable()));
         }
         if (keys.isEmpty()) return CompletableFuture.completedFuture(List.of());
         CompletableFuture<Set<InstanceRef>> unasked =
@@ -157,8 +158,8 @@ final class TransitionWriter {
                     next.plan().files().stream().collect(Collectors.toMap(FileMove::file, each -> each));
             // All files of a stage have the same cohort, so it is drawn once.
             Map<Cohort, Cohort> drawn = new HashMap<>();
-            for (int i = 0; i < moves.size(); i++) {
-                PointerMove move = moves.get(i);
+            var stored = found.iterator();
+            for (PointerMove move : moves) {
                 UnaryOperator<Cohort> cohort =
                         before -> drawn.computeIfAbsent(before, same -> drawCohort(next, move, others, before));
                 parts.add(part(
@@ -166,8 +167,8 @@ final class TransitionWriter {
                         move,
                         Objects.requireNonNull(files.get(move.file())),
                         cohort,
-                        found.get(2 * i),
-                        found.get(2 * i + 1)));
+                        stored.next(),
+                        needsRelease(move) ? stored.next() : null));
             }
             return parts;
         });
@@ -250,5 +251,9 @@ final class TransitionWriter {
                     return reads.run(new Operation.Txn(List.of(), deletes, List.of()))
                             .thenAccept(done -> {});
                 });
+    }
+
+    private static boolean needsRelease(PointerMove move) {
+        return move.stable() != 0 && move.stable() != move.from().stable();
     }
 }

@@ -18,6 +18,7 @@ import dev.attune.centre.notify.delivery.NotificationLoop;
 import dev.attune.centre.notify.delivery.NotificationLoop.Dependencies;
 import dev.attune.centre.notify.delivery.NotificationMetrics;
 import dev.attune.centre.notify.delivery.NotificationSender;
+import dev.attune.centre.notify.event.Notification;
 import dev.attune.centre.notify.event.TuningAlert;
 import dev.attune.centre.secrets.SecretKeys;
 import dev.attune.centre.secrets.Secrets;
@@ -53,6 +54,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -376,5 +378,15 @@ final class NotificationDeliveryTest {
 
         assertThat(messages(receiver)).contains("n5", "n" + last);
         assertThat(log()).hasSize(DeliveryLog.ENTRIES_MAX);
+    }
+
+    @Test
+    void longListOfApplications_isTruncatedButRetainsThoseOfTheChannel() {
+        List<String> all = IntStream.range(0, 500).mapToObj(i -> "app" + i).toList();
+        Notification event = new Notification("1", "release", "prod", "", "", "", all, List.of(), Map.of());
+        assertThat(event.limitApplications(List.of("app499", "other")).applications())
+                .hasSize(100)
+                .contains("app499")
+                .doesNotContain("other");
     }
 }

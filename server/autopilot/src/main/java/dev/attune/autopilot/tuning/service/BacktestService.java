@@ -2,6 +2,7 @@ package dev.attune.autopilot.tuning.service;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.autopilot.signals.QueryTimeout;
 import dev.attune.autopilot.tuning.engine.TuningServices;
 import dev.attune.autopilot.tuning.state.AppView;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
@@ -143,15 +144,20 @@ public final class BacktestService {
                             .ask(
                                     place.environment(),
                                     place.application(),
-                                    (store, fleet) -> Backtest.run(
-                                            spec,
-                                            decider,
-                                            new SignalQuery(
-                                                    store, fleet, spec.rhythm().quality(), now),
-                                            value -> file.with(policy.key(), value.text())
-                                                    .facts(now, Long.MIN_VALUE),
-                                            start,
-                                            span));
+                                    (store, fleet) -> QueryTimeout.run(
+                                            store,
+                                            () -> Backtest.run(
+                                                    spec,
+                                                    decider,
+                                                    new SignalQuery(
+                                                            store,
+                                                            fleet,
+                                                            spec.rhythm().quality(),
+                                                            now),
+                                                    value -> file.with(policy.key(), value.text())
+                                                            .facts(now, Long.MIN_VALUE),
+                                                    start,
+                                                    span)));
                 }));
     }
 
@@ -236,12 +242,15 @@ public final class BacktestService {
                 .ask(
                         policy.id().environment(),
                         policy.id().application(),
-                        (store, fleet) -> ProfileSamples.samples(
-                                goal.metric(),
-                                new SignalQuery(store, fleet, spec.rhythm().quality(), now),
-                                target.facts(now, Long.MIN_VALUE),
-                                held,
-                                spec.rhythm().tickMillis()));
+                        (store, fleet) -> QueryTimeout.run(
+                                store,
+                                () -> ProfileSamples.samples(
+                                        goal.metric(),
+                                        new SignalQuery(
+                                                store, fleet, spec.rhythm().quality(), now),
+                                        target.facts(now, Long.MIN_VALUE),
+                                        held,
+                                        spec.rhythm().tickMillis())));
     }
 
     private CompletableFuture<List<ProfileSamples.Held>> held(

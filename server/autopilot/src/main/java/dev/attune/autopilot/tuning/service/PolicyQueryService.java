@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,6 +60,8 @@ public final class PolicyQueryService {
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][0-9.]*");
     private static final int PAGE = 200;
+    private static final int DECISIONS_BYTES_MAX = 16 << 20;
+    private static final int VALUES_LENGTH_MAX = 4 << 20;
     /** Nothing was wanted, or nothing new. */
     private static final Set<String> QUIET =
             Set.of(Outcome.NOTHING.name(), ClimbDecision.Step.WATCH.name(), ClimbDecision.Step.REST.name());
@@ -208,7 +211,7 @@ public final class PolicyQueryService {
             if (newest == 0 || so.size() >= limit || looked >= LOOKED_AT_MAX)
                 return CompletableFuture.completedFuture(so);
             long from = Math.max(1, newest - PAGE + 1);
-            return reads.range(TuneKeys.decisions(id, from, newest + 1), ReadLevel.STALE)
+            return readDecisions(TuneKeys.decisions(id, from, newest + 1), so)
                     .thenCompose(found -> outcomes(id, from, newest + 1).thenCompose(all -> {
                         List<KeyValue> latest = new ArrayList<>(found);
                         Collections.reverse(latest);
@@ -276,10 +279,11 @@ public final class PolicyQueryService {
             if (pointer.isEmpty()) return CompletableFuture.completedFuture(List.of());
             ReleaseOutcomes outcomes = new ReleaseOutcomes(file, Pointer.decode(pointer.get()));
             Map<Long, Function<ReleaseOutcome, Released>> read = new TreeMap<>();
+            AtomicLong length = new AtomicLong();
             return reads.each(range, limit, ReadLevel.STALE, each -> {
                         StoredRelease stored = StoredRelease.decode(each);
                         outcomes.add(stored);
-                        read.put(stored.release().number(), summarize(file, key, stored.release()));
+                        read.put(stored.release().number(), summarize(file, key, stored.release(), length));
                     })
                     .thenCompose(done -> outcomes.resolve(reads, ReadLevel.STALE))
                     .thenApply(resolved -> read.entrySet().stream()
@@ -290,13 +294,34 @@ public final class PolicyQueryService {
     }
 
     /** Keeps the value of the key but not the content, which may be large. */
-    private static Function<ReleaseOutcome, Released> summarize(Coordinate file, String key, Release release) {
+    private static Function<ReleaseOutcome, Released> summarize(
+            Coordinate file, String key, Release release, AtomicLong length) {
         Map<String, String> keys = Documents.keys(file.file(), release.text());
         String value = keys == null ? null : keys.get(key);
+        if (value != null && length.addAndGet(value.length()) > VALUES_LENGTH_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The past values of the key exceed " + VALUES_LENGTH_MAX
+                            + " characters. Use the history of the file.");
         long number = release.number();
         ReleaseKind kind = release.kind();
         String author = release.author();
         String message = release.message();
         return outcome -> new Released(number, outcome.timeMillis(), kind, author, message, value, outcome.state());
+    }
+
+    /** Reads further decisions if they fit. Each decision repeats the value of its key several times. */
+    private CompletableFuture<List<KeyValue>> readDecisions(KeyRange range, List<Shown> retained) {
+        long held = retained.stream()
+                .mapToLong(each -> each.entry().record().length()
+                        + each.entry().said().sentence().length())
+                .sum();
+        return reads.measure(List.of(range)).thenCompose(bytes -> {
+            if (held + bytes > DECISIONS_BYTES_MAX)
+                throw new AttuneException(
+                        ErrorCode.TOO_LARGE,
+                        "The decisions exceed " + DECISIONS_BYTES_MAX + " bytes. Read them one at a time.");
+            return reads.range(range, ReadLevel.STALE);
+        });
     }
 }

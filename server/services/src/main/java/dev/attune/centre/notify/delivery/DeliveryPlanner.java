@@ -13,7 +13,10 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,12 +24,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Plans the writes that queue the events of some revisions. Used for one batch, by one thread at a time. */
 final class DeliveryPlanner {
+    // The channels of the last event may exceed this. A delivery has at most about 50 KiB, so a transaction fits in one
+    // log entry.
+    private static final int WRITES_PER_TRANSACTION = 40;
+
     private final KeyspaceClient keys;
     private final List<Subscription> subscriptions;
-    private final Map<Bytes, Operation> deliveries = new LinkedHashMap<>();
+    // Events times channels can exceed the heap, so the deliveries of an event are encoded when they are written.
+    private final Deque<Supplier<List<Operation.Put>>> deliveries = new ArrayDeque<>();
     private final Map<Bytes, Long> rejectedReleases = new LinkedHashMap<>();
     private final Set<Bytes> newRejections = new LinkedHashSet<>();
 
@@ -52,8 +61,9 @@ final class DeliveryPlanner {
                 .toList();
         if (channels.isEmpty()) return completedFuture(null);
         return complete(occurrence)
-                .thenAccept(completed -> completed.ifPresent(
-                        each -> channels.forEach(channel -> queue(NotificationDelivery.to(channel, each), revision))));
+                .thenAccept(completed -> completed.ifPresent(each -> deliveries.add(() -> channels.stream()
+                        .map(channel -> toWrite(NotificationDelivery.to(channel, each), revision))
+                        .toList())));
     }
 
     /** Reports to each channel that the events up to a revision are unknown. */
@@ -67,13 +77,22 @@ final class DeliveryPlanner {
         }
     }
 
-    /** Returns the writes. A rejection is marked as announced after its deliveries, so that a crash in between loses nothing. */
-    List<Operation> writes() {
-        List<Operation> writes = new ArrayList<>(deliveries.values());
-        rejectedReleases.forEach((key, release) -> {
-            if (newRejections.contains(key)) writes.add(Operation.Put.of(key, Bytes.utf8(release.toString())));
-        });
-        return writes;
+    boolean hasWrites() {
+        return !deliveries.isEmpty() || !newRejections.isEmpty();
+    }
+
+    /** Removes and returns the next writes. A rejection is marked as announced after its deliveries, so that a crash in between loses nothing. */
+    List<Operation> takeWrites() {
+        Map<Bytes, Operation> writes = new LinkedHashMap<>();
+        while (writes.size() < WRITES_PER_TRANSACTION && !deliveries.isEmpty())
+            deliveries.remove().get().forEach(put -> writes.put(put.key(), put));
+        for (Iterator<Bytes> marks = newRejections.iterator();
+                marks.hasNext() && writes.size() < WRITES_PER_TRANSACTION;
+                marks.remove()) {
+            Bytes key = marks.next();
+            writes.put(key, Operation.Put.of(key, Bytes.utf8(String.valueOf(rejectedReleases.get(key)))));
+        }
+        return new ArrayList<>(writes.values());
     }
 
     /** Returns the notification with the details from other keys, or empty if it was announced before. */
@@ -103,7 +122,10 @@ final class DeliveryPlanner {
     }
 
     private void queue(NotificationDelivery delivery, long revision) {
-        Bytes key = NotificationKeys.pending(delivery, revision);
-        deliveries.put(key, Operation.Put.of(key, Records.write(delivery)));
+        deliveries.add(() -> List.of(toWrite(delivery, revision)));
+    }
+
+    private static Operation.Put toWrite(NotificationDelivery delivery, long revision) {
+        return Operation.Put.of(NotificationKeys.pending(delivery, revision), Records.write(delivery));
     }
 }

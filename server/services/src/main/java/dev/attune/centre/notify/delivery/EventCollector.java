@@ -16,7 +16,6 @@ import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,8 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EventCollector {
     private static final Logger LOG = LoggerFactory.getLogger(EventCollector.class);
-    // A delivery has at most about 40 KiB, so a transaction fits in one log entry.
-    private static final int WRITES_PER_TRANSACTION = 50;
+
     private static final long CHECKPOINT_MILLIS = 5_000;
 
     private final Keyspace keyspace;
@@ -71,7 +69,7 @@ final class EventCollector {
         if (batch.revisions().isEmpty() && !gap) return checkpoint(position);
         return keys.range(NotificationKeys.CHANNELS, ReadLevel.STALE)
                 .thenComposeAsync(channels -> plan(new DeliveryPlanner(keys, channels), batch, position), workers)
-                .thenCompose(writes -> writes.isEmpty() && !gap ? checkpoint(position) : write(writes, position))
+                .thenCompose(planner -> !planner.hasWrites() && !gap ? checkpoint(position) : write(planner, position))
                 .whenComplete((done, failure) -> {
                     if (failure != null) stop();
                 });
@@ -83,7 +81,7 @@ final class EventCollector {
         feed = null;
     }
 
-    private CompletableFuture<List<Operation>> plan(DeliveryPlanner planner, EventFeed.Batch batch, long position) {
+    private CompletableFuture<DeliveryPlanner> plan(DeliveryPlanner planner, EventFeed.Batch batch, long position) {
         Instant now = Instant.ofEpochMilli(clock.millis());
         if (position > batch.position()) {
             LOG.warn("event=notifications-lost from={} to={}", batch.position() + 1, position);
@@ -93,18 +91,20 @@ final class EventCollector {
         for (WatchEvents each : batch.revisions())
             for (Occurrence occurrence : EventExtractor.extract(each.revision(), each.events(), now))
                 planned = planned.thenComposeAsync(done -> planner.add(occurrence, each.revision()), workers);
-        return planned.thenApply(done -> planner.writes());
+        return planned.thenApply(done -> planner);
     }
 
     /** Moves the cursor past revisions without events, so that it stays ahead of compaction. An idle cluster writes nothing. */
     private CompletableFuture<Void> checkpoint(long position) {
         boolean due = Math.abs(clock.millis() - checkpointMillis) >= CHECKPOINT_MILLIS;
-        return due && position > cursorRevision ? write(List.of(), position) : completedFuture(null);
+        return due && position > cursorRevision
+                ? write(new DeliveryPlanner(keys, List.of()), position)
+                : completedFuture(null);
     }
 
-    private CompletableFuture<Void> write(List<Operation> writes, long position) {
-        boolean last = writes.size() <= WRITES_PER_TRANSACTION;
-        List<Operation> part = new ArrayList<>(last ? writes : writes.subList(0, WRITES_PER_TRANSACTION));
+    private CompletableFuture<Void> write(DeliveryPlanner planner, long position) {
+        List<Operation> part = planner.takeWrites();
+        boolean last = !planner.hasWrites();
         if (last) part.add(Operation.Put.of(NotificationKeys.CURSOR, Bytes.utf8(Long.toString(position))));
         List<Compare> unmoved = List.of(Compare.modRevisionIs(NotificationKeys.CURSOR, cursorRevision));
         return keys.run(new Operation.Txn(unmoved, part, List.of())).thenCompose(done -> {
@@ -112,7 +112,7 @@ final class EventCollector {
                 stop();
                 return completedFuture(null);
             }
-            if (!last) return write(writes.subList(WRITES_PER_TRANSACTION, writes.size()), position);
+            if (!last) return write(planner, position);
             cursorRevision = done.revision();
             checkpointMillis = clock.millis();
             return completedFuture(null);

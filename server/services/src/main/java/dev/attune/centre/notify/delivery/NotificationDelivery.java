@@ -8,6 +8,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Digests;
 import dev.attune.model.kv.KeyValue;
 import java.net.URI;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,12 +42,20 @@ public record NotificationDelivery(
     /** Returns a delivery to a channel before its first attempt. */
     public static NotificationDelivery to(Channel channel, Notification notification) {
         return new NotificationDelivery(
-                notification, channel.name(), null, channel.destination(), State.PENDING, 0, 0, "");
+                notification.limitApplications(channel.applications()),
+                channel.name(),
+                null,
+                channel.destination(),
+                State.PENDING,
+                0,
+                0,
+                "");
     }
 
     static NotificationDelivery to(RolloutWebhook webhook, Notification notification) {
         String destination = DestinationList.originOf(URI.create(webhook.url()));
-        return new NotificationDelivery(notification, "", webhook, destination, State.PENDING, 0, 0, "");
+        return new NotificationDelivery(
+                notification.limitApplications(List.of()), "", webhook, destination, State.PENDING, 0, 0, "");
     }
 
     static NotificationDelivery decode(KeyValue stored) {

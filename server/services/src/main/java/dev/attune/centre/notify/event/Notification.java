@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One event, as it is stored and as a generic webhook receives it. It never contains the content of a file.
@@ -39,6 +40,8 @@ public record Notification(
 
     /** The maximum number of files in one notification. */
     public static final int FILES_MAX = 40;
+
+    private static final int APPLICATIONS_MAX = 100;
 
     // The end of a marked value is not known in free text, so everything after the mark is masked.
     private static final Pattern SECRET = Pattern.compile("(?is)\\{secret}.*|\\{sealed:[^}]*}?");
@@ -74,5 +77,15 @@ public record Notification(
         return masked.codePointCount(0, masked.length()) <= TEXT_MAX
                 ? masked
                 : masked.substring(0, masked.offsetByCodePoints(0, TEXT_MAX - 1)) + "…";
+    }
+
+    /** Returns the notification with a list of applications that is short enough to store. Truncation retains the preferred ones. */
+    public Notification limitApplications(List<String> preferred) {
+        if (applications.size() <= APPLICATIONS_MAX) return this;
+        List<String> listed = Stream.concat(preferred.stream().filter(applications::contains), applications.stream())
+                .distinct()
+                .limit(APPLICATIONS_MAX)
+                .toList();
+        return new Notification(id, type, environment, time, summary, message, listed, files, labels);
     }
 }

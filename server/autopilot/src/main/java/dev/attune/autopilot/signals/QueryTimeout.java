@@ -1,0 +1,33 @@
+package dev.attune.autopilot.signals;
+
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.tuning.signal.SignalStore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Limits how long a user's query locks the metrics of an application. Its cost is the product of points, selectors and series. */
+public final class QueryTimeout {
+    private static final int SECONDS = 10;
+
+    private QueryTimeout() {}
+
+    /** Runs queries on the store, or fails with {@code TOO_LARGE} after the timeout. */
+    public static <T> T run(SignalStore store, Supplier<T> queries) {
+        return run(store, System::nanoTime, queries);
+    }
+
+    static <T> T run(SignalStore store, LongSupplier nanoTime, Supplier<T> queries) {
+        long start = nanoTime.getAsLong();
+        return store.runLimited(
+                () -> {
+                    if (nanoTime.getAsLong() - start > TimeUnit.SECONDS.toNanos(SECONDS))
+                        throw new AttuneException(
+                                ErrorCode.TOO_LARGE,
+                                "The evaluation takes more than " + SECONDS
+                                        + " seconds. Use a shorter time range, fewer points or a simpler expression.");
+                },
+                queries);
+    }
+}

@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +19,17 @@ final class PlaceholderParser {
     /** Placeholders in placeholders; what lies deeper is text. */
     private static final int DEPTH_MAX = 64;
 
+    private static final int PLACEHOLDER_BYTES = 300;
+
     private final String value;
     /** For each opening brace where it is closed; -1 when it is not. */
     private final int[] ends;
 
-    private PlaceholderParser(String value) {
+    private final LongConsumer memory;
+    private long reportedBytes;
+
+    private PlaceholderParser(String value, LongConsumer memory) {
+        this.memory = memory;
         this.value = value;
         this.ends = ends(value);
     }
@@ -43,14 +51,17 @@ final class PlaceholderParser {
         }
     }
 
-    static List<Part> parse(String value) {
-        if (!value.contains("${")) return List.of(Part.text(value));
-        return new PlaceholderParser(value).parts(0, value.length(), 0);
+    /** Parses a value and passes it to the reader. The memory for the parts is reported, and released when the reader returns. */
+    static <T> T parse(String value, LongConsumer memory, Function<List<Part>, T> reader) {
+        PlaceholderParser parser = new PlaceholderParser(value, memory);
+        T result = reader.apply(parser.parts(0, value.length(), 0));
+        memory.accept(-parser.reportedBytes);
+        return result;
     }
 
     /** The value with these pieces replaced where they are no plain text. */
     static String filled(String value, Map<String, String> pieces) {
-        return new PlaceholderParser(value).filled(pieces);
+        return new PlaceholderParser(value, bytes -> {}).filled(pieces);
     }
 
     private String filled(Map<String, String> pieces) {
@@ -129,6 +140,10 @@ final class PlaceholderParser {
     }
 
     private Part placeholder(int from, int to, int depth) {
+        // Each level of nesting copies the text inside it.
+        long bytes = PLACEHOLDER_BYTES + (depth > 1 ? Placeholders.CHARACTER_BYTES * (to - from) : 0);
+        memory.accept(bytes);
+        reportedBytes += bytes;
         String text = value.substring(from, to);
         List<Part> parts = parts(from, to, depth);
         List<Part> name = new ArrayList<>();

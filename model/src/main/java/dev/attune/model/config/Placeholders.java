@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Lookups are cached, so use one instance per configuration state. Not thread-safe.
  */
 public final class Placeholders {
+    /** The estimated memory for one character of a resolved value, including its copies. */
+    public static final long CHARACTER_BYTES = 4;
+
+    private static final int LOOKUP_BYTES = 16;
+    private static final int SET_ENTRY_BYTES = 64;
+
     /** Names that stand for one another in a row. */
     private static final int CHAIN_MAX = 64;
 
@@ -33,6 +40,7 @@ public final class Placeholders {
     private final Map<String, Resolved> known = new LinkedHashMap<>();
     private final Set<String> open = new LinkedHashSet<>();
     private int growth;
+    private LongConsumer memory = bytes -> {};
 
     /**
      * Creates a resolver.
@@ -64,6 +72,17 @@ public final class Placeholders {
     /** Returns a resolver that substitutes only names with a value, and keeps all other placeholders and defaults. */
     public static Placeholders partly(Function<String, @Nullable String> written) {
         return new Placeholders(written, name -> null, true);
+    }
+
+    /**
+     * Reports the estimated memory of all further work, and returns this resolver.
+     *
+     * @param listener receives bytes before they are allocated, and negative amounts when they are released. If it throws an exception, the
+     *     resolver must not be used again
+     */
+    public Placeholders reportMemoryTo(LongConsumer listener) {
+        memory = listener;
+        return this;
     }
 
     /**
@@ -107,9 +126,18 @@ public final class Placeholders {
 
     /** Returns every placeholder in a value. A nested placeholder comes after the one that contains it. */
     public static List<Written> in(String value) {
+        return in(value, bytes -> {});
+    }
+
+    /** Returns every placeholder in a value, and reports memory as {@link #reportMemoryTo} describes. */
+    public static List<Written> in(String value, LongConsumer memory) {
         List<Written> found = new ArrayList<>();
-        if (!isPlain(value)) collect(PlaceholderParser.parse(value), found);
-        return found;
+        return isPlain(value)
+                ? found
+                : PlaceholderParser.parse(value, memory, parts -> {
+                    collect(parts, found);
+                    return found;
+                });
     }
 
     private static void collect(List<Part> parts, List<Written> found) {
@@ -129,7 +157,8 @@ public final class Placeholders {
     public Resolved resolve(String value) {
         if (isPlain(value)) return new Resolved(value, Set.of());
         Set<String> unresolved = new LinkedHashSet<>();
-        String text = text(PlaceholderParser.parse(value), unresolved);
+        memory.accept(value.length());
+        String text = PlaceholderParser.parse(value, memory, parts -> text(parts, unresolved));
         return new Resolved(text, unresolved);
     }
 
@@ -144,13 +173,15 @@ public final class Placeholders {
     private String text(Part placeholder, Set<String> unresolved) {
         List<Part> parts = placeholder.name();
         if (parts == null) return placeholder.text();
+        memory.accept(LOOKUP_BYTES);
         String name = text(parts, unresolved);
         // A name may hold a colon that nobody escaped.
         boolean whole = isPlain(placeholder.text()) && !placeholder.text().equals(name);
         Resolved value = whole ? value(placeholder.text()) : null;
         if (value == null) value = value(name);
         if (value != null) {
-            unresolved.addAll(value.unresolved());
+            memory.accept(CHARACTER_BYTES * value.text().length());
+            value.unresolved().forEach(each -> addUnresolved(unresolved, each));
             growth += value.text().length();
             return value.text();
         }
@@ -158,8 +189,13 @@ public final class Placeholders {
         if (partly)
             return "${" + name.replace(":", "\\:") + (otherwise == null ? "" : ":" + text(otherwise, unresolved)) + "}";
         if (otherwise != null) return text(otherwise, unresolved);
-        unresolved.add(open.contains(name) ? way(name) + " (a circle)" : name);
+        addUnresolved(unresolved, open.contains(name) ? way(name) + " (a circle)" : name);
         return "${" + name + "}";
+    }
+
+    private void addUnresolved(Set<String> unresolved, String name) {
+        memory.accept((long) SET_ENTRY_BYTES + name.length());
+        unresolved.add(name);
     }
 
     private String way(String back) {

@@ -1,13 +1,20 @@
 package dev.attune.facades;
 
-import java.util.Locale;
+import dev.attune.config.resolve.ExpansionLimit;
+import java.util.HexFormat;
 import java.util.Map;
 
 /** Keys as a Java properties file, in their order. */
 public final class PropertiesText {
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+    private static final int ESCAPE_LENGTH = 6;
+
     private PropertiesText() {}
 
     public static String of(Map<String, String> keys) {
+        ExpansionLimit limit = ExpansionLimit.forResolvedValues();
+        // The text is ASCII, and exists twice while it is copied.
+        keys.forEach((key, value) -> limit.count(2 * (estimateLength(key) + estimateLength(value))));
         StringBuilder text = new StringBuilder();
         keys.forEach((key, value) -> {
             escaped(text, key, " :=#!");
@@ -25,9 +32,15 @@ public final class PropertiesText {
             if (c == '\n') text.append("\\n");
             else if (c == '\r') text.append("\\r");
             else if (c == '\t') text.append("\\t");
-            else if (c < 0x20 || c > 0x7e) text.append(String.format(Locale.ROOT, "\\u%04X", (int) c));
+            else if (c < 0x20 || c > 0x7e) text.append("\\u").append(HEX.toHexDigits(c));
             else if (c == '\\' || special.indexOf(c) >= 0) text.append('\\').append(c);
             else text.append(c);
         }
+    }
+
+    private static long estimateLength(String written) {
+        return written.chars()
+                .mapToLong(c -> c < 0x20 || c > 0x7e ? ESCAPE_LENGTH : 1)
+                .sum();
     }
 }

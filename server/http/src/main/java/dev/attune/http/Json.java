@@ -65,13 +65,15 @@ public final class Json {
         return MAPPER.createObjectNode();
     }
 
-    /** The value as compact UTF-8. */
+    /** Returns the value as compact UTF-8, or fails with {@code TOO_LARGE} above a quarter of the heap. */
     public static Bytes write(Object value) {
         try {
             TwoPassOutput out = new TwoPassOutput();
             MAPPER.writeValue(out, value);
             if (out.rewindIfIncomplete()) MAPPER.writeValue(out, value);
             return Bytes.wrap(out.toArray());
+        } catch (TwoPassOutput.LimitExceededException e) {
+            throw new AttuneException(ErrorCode.TOO_LARGE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new IllegalStateException(
                     "not writable as JSON: " + value.getClass().getName(), e);

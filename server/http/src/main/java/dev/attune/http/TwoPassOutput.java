@@ -1,5 +1,6 @@
 package dev.attune.http;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 
@@ -10,17 +11,21 @@ import java.util.Arrays;
 final class TwoPassOutput extends OutputStream {
     private static final int ONE_PASS_BYTES_MAX = 1 << 20;
 
+    // A value can hold the same string many times, so its memory does not limit its JSON.
+    private static final long BYTES_MAX = Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 4);
+
     private byte[] bytes = new byte[0];
     private int size;
 
     @Override
-    public void write(int value) {
+    public void write(int value) throws IOException {
         write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
-    public void write(byte[] from, int offset, int length) {
+    public void write(byte[] from, int offset, int length) throws IOException {
         int end = Math.addExact(size, length);
+        if (end > BYTES_MAX) throw new LimitExceededException();
         if (end > bytes.length && end <= ONE_PASS_BYTES_MAX)
             bytes = Arrays.copyOf(bytes, Math.max(end, Math.min(ONE_PASS_BYTES_MAX, 2 * size)));
         if (end <= bytes.length) System.arraycopy(from, offset, bytes, size, length);
@@ -38,5 +43,14 @@ final class TwoPassOutput extends OutputStream {
     byte[] toArray() {
         if (size > bytes.length) throw new IllegalStateException("the output grew between the passes");
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
+    }
+
+    /** An {@link IOException}, because Jackson wraps all other exceptions. */
+    static final class LimitExceededException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        LimitExceededException() {
+            super("The response has more than " + BYTES_MAX + " bytes, this node's limit (derived from ATTUNE_HEAP).");
+        }
     }
 }

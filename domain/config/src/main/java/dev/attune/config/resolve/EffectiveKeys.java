@@ -29,7 +29,9 @@ public record EffectiveKeys(Map<String, Value> values, Set<Layer> layers) {
     public static EffectiveKeys of(Layer top, Function<FileName, @Nullable Layer> find) {
         Map<String, Value> values = new LinkedHashMap<>();
         Set<Layer> layers = new LinkedHashSet<>();
-        lay(top, find, new MergedKeys(), values, layers);
+        // A repeated import adds nothing, and hashing its layer reads all its keys.
+        Set<FileName> seen = new LinkedHashSet<>();
+        lay(top, name -> seen.add(name) ? find.apply(name) : null, new MergedKeys(), values, layers);
         return new EffectiveKeys(values, layers);
     }
 

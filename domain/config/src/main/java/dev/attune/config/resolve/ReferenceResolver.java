@@ -48,6 +48,10 @@ public final class ReferenceResolver {
     private final Set<FileName> assumed = new LinkedHashSet<>();
     private final Map<String, String> foreign = new LinkedHashMap<>();
     private final Set<FileName> checked = new LinkedHashSet<>();
+    private final ExpansionLimit limit = ExpansionLimit.forRelease();
+    private @Nullable Map<FileName, Map<Reference, Integer>> references;
+
+    private record Reference(String name, boolean hasDefault) {}
 
     /**
      * @throws InvalidDocumentException when it names imports that are no names
@@ -99,13 +103,26 @@ public final class ReferenceResolver {
         Set<FileName> missing = new LinkedHashSet<>();
         imports.forEach(each -> want(each, missing));
         known.values().forEach(layer -> layer.imports().forEach(each -> want(each, missing)));
-        for (String value : written)
-            for (Placeholders.Written each : Placeholders.in(value))
-                if (References.isForeign(each.name())
-                        && !SHELL_ONLY.matcher(each.name()).lookingAt()) want(target(each), missing);
+        countReferences().keySet().forEach(each -> want(each, missing));
         if (known.size() + missing.size() > FILES_MAX)
             throw place(Imports.KEY).invalid("imports: more than " + FILES_MAX + " files are involved");
         return missing;
+    }
+
+    /** Returns how often each reference is used, grouped by the file that it names. */
+    private Map<FileName, Map<Reference, Integer>> countReferences() {
+        if (references != null) return references;
+        Map<FileName, Map<Reference, Integer>> found = new LinkedHashMap<>();
+        for (String value : written)
+            for (Placeholders.Written each : Placeholders.in(value, limit::count))
+                // Beyond the limit, the release is refused. The file itself does not count.
+                if (found.size() <= FILES_MAX + 1
+                        && References.isForeign(each.name())
+                        && !SHELL_ONLY.matcher(each.name()).lookingAt())
+                    found.computeIfAbsent(target(each), name -> new LinkedHashMap<>())
+                            .merge(new Reference(each.name(), each.hasDefault()), 1, Integer::sum);
+        references = found;
+        return found;
     }
 
     private void want(FileName name, Set<FileName> missing) {
@@ -131,24 +148,24 @@ public final class ReferenceResolver {
      */
     public Bindings bind() {
         for (FileName each : imports) checkImport(each, new ArrayDeque<>(List.of(self())));
-        List<Placeholders.Written> all = new ArrayList<>();
-        for (String value : written) all.addAll(Placeholders.in(value));
-        for (Placeholders.Written each : all) if (References.isForeign(each.name())) bindForeign(each);
+        countReferences().forEach(this::bindForeign);
         Map<String, String> values = new LinkedHashMap<>(foreign);
         Map<String, String> below = EffectiveKeys.of(new Layer(file, 0, Map.of(), imports), known::get)
                 .keys();
         Placeholders here = new Placeholders(name -> {
-            String own = raw.get(name);
-            return own != null ? own : below.getOrDefault(name, foreign.get(name));
-        });
+                    String own = raw.get(name);
+                    return own != null ? own : below.getOrDefault(name, foreign.get(name));
+                })
+                .reportMemoryTo(ExpansionLimit.forRelease()::count);
         int left = EARLIER_MAX;
-        for (Placeholders.Written each : all) {
-            String name = each.name();
-            if (!References.isName(name) || values.containsKey(name)) continue;
-            Placeholders.Resolved value = here.resolve("${" + name + "}");
-            left -= value.text().length();
-            if (value.unresolved().isEmpty() && left >= 0) values.put(name, value.text());
-        }
+        for (String source : written)
+            for (Placeholders.Written each : Placeholders.in(source)) {
+                String name = each.name();
+                if (left < 0 || !References.isName(name) || values.containsKey(name)) continue;
+                Placeholders.Resolved value = here.resolve("${" + name + "}");
+                left -= value.text().length();
+                if (value.unresolved().isEmpty() && left >= 0) values.put(name, value.text());
+            }
         Set<String> open = new LinkedHashSet<>();
         for (String value : raw.values()) open.addAll(here.resolve(value).unresolved());
         return new Bindings(values, open);
@@ -201,13 +218,19 @@ public final class ReferenceResolver {
         }
     }
 
-    private void bindForeign(Placeholders.Written reference) {
-        String name = reference.name();
-        if (SHELL_ONLY.matcher(name).lookingAt() || assumed.contains(target(reference))) return;
-        Layer layer = known.get(target(reference));
-        if (layer == null && SHELL_OR_FILE.matcher(name).lookingAt()) return;
+    private void bindForeign(FileName target, Map<Reference, Integer> uses) {
+        if (assumed.contains(target)) return;
+        Layer layer = known.get(target);
         Map<String, String> there =
                 layer == null ? Map.of() : EffectiveKeys.of(layer, known::get).keys();
+        uses.forEach((reference, count) -> {
+            if (layer != null || !SHELL_OR_FILE.matcher(reference.name()).lookingAt())
+                bindReference(reference, count, there);
+        });
+    }
+
+    private void bindReference(Reference reference, long uses, Map<String, String> there) {
+        String name = reference.name();
         String value = there.get(name.substring(name.indexOf('#') + 1));
         if (value == null && reference.hasDefault()) return;
         if (value == null)
@@ -215,8 +238,12 @@ public final class ReferenceResolver {
                     .invalid("reference: " + name + " is not known (expected: a key of a file of this application or of"
                             + " a public one, or a default: ${" + name + ":…}; for a plain ${ write $${)");
         // What the other file knows is fixed with it; what it leaves to its readers is left to those of this one.
-        String bound = Placeholders.partly(there::get).resolve(value).text();
+        String bound = Placeholders.partly(there::get)
+                .reportMemoryTo(limit::count)
+                .resolve(value)
+                .text();
         if (bound.length() > VALUE_MAX) throw place("${" + name).invalid("reference: its value is too long");
+        limit.countText(uses * bound.length());
         foreign.put(name, bound);
     }
 }

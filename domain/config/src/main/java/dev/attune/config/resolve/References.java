@@ -4,6 +4,7 @@ import dev.attune.model.config.Placeholders;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,24 +45,29 @@ public final class References {
      */
     public static Map<String, String> pieces(Collection<String> values, Map<String, String> bindings, boolean fixed) {
         Map<String, String> pieces = new LinkedHashMap<>();
+        ExpansionLimit limit = ExpansionLimit.forStoredFiles();
+        BiConsumer<String, String> add = (piece, replacement) -> {
+            limit.countText(replacement.length());
+            pieces.put(piece, replacement);
+        };
         for (String value : values) {
             if (Placeholders.isPlain(value)) continue;
-            if (fixed) first(value, bindings, pieces);
+            if (fixed) first(value, bindings, add);
             else if (!bindings.isEmpty())
-                for (Placeholders.Written each : Placeholders.in(value)) {
+                for (Placeholders.Written each : Placeholders.in(value, limit::count)) {
                     String bound = isForeign(each.name()) ? bindings.get(each.name()) : null;
-                    if (bound != null) pieces.put(each.text(), bound);
+                    if (bound != null) add.accept(each.text(), bound);
                 }
         }
         return pieces;
     }
 
-    private static void first(String value, Map<String, String> bindings, Map<String, String> pieces) {
+    private static void first(String value, Map<String, String> bindings, BiConsumer<String, String> add) {
         Matcher matcher = FIRST_FORMAT.matcher(value);
         while (matcher.find()) {
             String name = matcher.group(1);
             String put = name == null ? "${" : bindings.getOrDefault(name, matcher.group(2));
-            if (put != null) pieces.put(matcher.group(), put);
+            if (put != null) add.accept(matcher.group(), put);
         }
     }
 }

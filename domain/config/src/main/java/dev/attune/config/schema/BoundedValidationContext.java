@@ -13,8 +13,10 @@ import dev.attune.config.format.InvalidDocumentException;
  */
 final class BoundedValidationContext extends ExecutionContext {
     private static final int MISMATCHES_MAX = 500_000;
+    private static final int STEPS_MAX = 20_000_000;
 
     private final JsonNodeResults mismatches;
+    private long steps;
 
     BoundedValidationContext(JsonSchema schema, boolean usesUnevaluated) {
         super(schema.createExecutionContext().getExecutionConfig());
@@ -38,5 +40,16 @@ final class BoundedValidationContext extends ExecutionContext {
     @Override
     public JsonNodeResults getResults() {
         return mismatches;
+    }
+
+    /** Counts work, which grows with the number of subschemas times the number of values. */
+    void countSteps(long more) {
+        steps += more;
+        if (steps > STEPS_MAX)
+            throw new InvalidDocumentException(
+                    0,
+                    0,
+                    "schema: the validation takes more than " + STEPS_MAX
+                            + " steps (expected: a simpler schema or a smaller file)");
     }
 }

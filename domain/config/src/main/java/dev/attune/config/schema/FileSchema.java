@@ -14,13 +14,16 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaValidatorsConfig;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.i18n.DefaultMessageSource;
 import com.networknt.schema.resource.DisallowSchemaLoader;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.record.Excerpts;
 import dev.attune.config.resolve.Imports;
 import dev.attune.model.Bytes;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +37,8 @@ public final class FileSchema {
     public static final String SUFFIX = ".schema.json";
 
     private static final int TOLD_MAX = 10;
+    private static final int QUOTE_LENGTH_MAX = 300;
+    private static final int COMPARED_CHARACTERS_MAX = 4 << 20;
     private static final List<String> UNLISTED = List.of("additionalProperties", "unevaluatedProperties");
 
     private static final JsonSchemaFactory FACTORY =
@@ -116,7 +121,7 @@ public final class FileSchema {
      */
     public void checkImports(List<Document> layers, List<Document> tolerated) {
         if (layers.isEmpty() || !hasImports(layers.get(0))) return;
-        Map<String, ValidationMessage> problems = findViolations(layers);
+        Map<List<String>, ValidationMessage> problems = findViolations(layers);
         // Dropped violations cannot be compared, so they are never tolerated.
         if (!problems.isEmpty() && !problems.containsValue(ViolationLimiter.DROPPED))
             problems.keySet().removeAll(findViolations(tolerated).keySet());
@@ -126,15 +131,21 @@ public final class FileSchema {
                     new LinkedHashSet<>(problems.values()));
     }
 
-    private Map<String, ValidationMessage> findViolations(List<Document> layers) {
-        Map<String, ValidationMessage> found = new LinkedHashMap<>();
+    private Map<List<String>, ValidationMessage> findViolations(List<Document> layers) {
+        Map<List<String>, ValidationMessage> found = new LinkedHashMap<>();
+        long characters = 0;
         for (JsonNode tree : Document.mergeTrees(layers))
             for (ValidationMessage each : validate(tree, layers.stream().anyMatch(FileSchema::isUntyped))) {
                 String value = each.getInstanceNode() == null
                         ? ""
                         : each.getInstanceNode().asText();
-                if (!UNLISTED.contains(each.getType()) && !value.contains(SecretSyntax.ENCRYPTED_START))
-                    found.put(each.getMessage() + "=" + value, each);
+                if (UNLISTED.contains(each.getType()) || value.contains(SecretSyntax.ENCRYPTED_START)) continue;
+                if (found.put(List.of(each.getMessage(), value), each) == null)
+                    characters += each.getMessage().length();
+                if (characters > COMPARED_CHARACTERS_MAX) {
+                    found.put(List.of(), ViolationLimiter.DROPPED);
+                    return found;
+                }
             }
         return found;
     }
@@ -167,6 +178,16 @@ public final class FileSchema {
                 .pathType(PathType.JSON_POINTER)
                 .formatAssertionsEnabled(true)
                 .typeLoose(typeLoose)
+                .messageSource((key, fallback, locale, arguments) -> DefaultMessageSource.getInstance()
+                        .getMessage(
+                                key,
+                                fallback,
+                                locale,
+                                Arrays.stream(arguments)
+                                        .map(each -> each instanceof String text
+                                                ? Excerpts.truncate(text, QUOTE_LENGTH_MAX)
+                                                : each)
+                                        .toArray()))
                 .preloadJsonSchema(false)
                 .regularExpressionFactory(regex -> {
                     SchemaBudget.countPattern(regex);

@@ -14,6 +14,7 @@ import com.networknt.schema.ValidationContext;
 import com.networknt.schema.ValidationMessage;
 import com.networknt.schema.Vocabularies;
 import com.networknt.schema.Vocabulary;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,7 @@ import java.util.Set;
  * Limits the violations that a schema keyword retains. The library collects all of them, and 200 alternatives for each of 20,000 list
  * elements make four million. A truncated result is never empty, so the limit does not change whether a file is valid.
  */
-record ViolationLimiter(JsonValidator target) implements JsonValidator {
+record ViolationLimiter(JsonValidator target, int subschemas) implements JsonValidator {
     /** Stands for the violations that were dropped. */
     static final ValidationMessage DROPPED = ValidationMessage.builder()
             .type("dropped")
@@ -33,6 +34,7 @@ record ViolationLimiter(JsonValidator target) implements JsonValidator {
     // One for each key of the largest file.
     private static final int RETAINED_MAX = 50_000;
     private static final int EXAMPLES = 9;
+    private static final int CHARACTERS_PER_STEP = 16;
     private static final String RETAINED = "attune.retainedViolations";
     // The keywords that can report several violations.
     private static final Set<String> LIMITED = Set.of(
@@ -50,6 +52,8 @@ record ViolationLimiter(JsonValidator target) implements JsonValidator {
             "dependentRequired",
             "dependentSchemas",
             "dependencies");
+    // The keywords that copy their subschema into each violation.
+    private static final Set<String> QUOTING = Set.of("not", "contains");
 
     /** Returns the same dialect with keywords that limit their violations and count towards the {@link SchemaBudget}. */
     static JsonMetaSchema limit(JsonMetaSchema dialect) {
@@ -77,7 +81,9 @@ record ViolationLimiter(JsonValidator target) implements JsonValidator {
                     throws Exception {
                 SchemaBudget.countKeyword(node);
                 JsonValidator validator = keyword.newValidator(location, path, node, parent, context);
-                return LIMITED.contains(getValue()) ? new ViolationLimiter(validator) : validator;
+                return LIMITED.contains(getValue()) || QUOTING.contains(getValue())
+                        ? new ViolationLimiter(validator, node.size())
+                        : validator;
             }
         };
     }
@@ -87,11 +93,33 @@ record ViolationLimiter(JsonValidator target) implements JsonValidator {
             ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
         Map<String, Object> state = context.getCollectorContext().getCollectorMap();
         int earlier = (Integer) state.getOrDefault(RETAINED, 0);
+        countSteps(context, 1L + subschemas + node.size());
         Set<ValidationMessage> found = target.validate(context, node, root, location);
+        if (!found.isEmpty() && QUOTING.contains(getKeyword())) found = dropArguments(context, found);
         if (!found.isEmpty() && earlier + found.size() > RETAINED_MAX)
             found = truncate(found, earlier < RETAINED_MAX ? EXAMPLES : 0);
         state.put(RETAINED, earlier + found.size());
         return found;
+    }
+
+    private static void countSteps(ExecutionContext context, long steps) {
+        if (context instanceof BoundedValidationContext bounded) bounded.countSteps(steps);
+    }
+
+    private static Set<ValidationMessage> dropArguments(ExecutionContext context, Set<ValidationMessage> found) {
+        Set<ValidationMessage> copies = new LinkedHashSet<>();
+        for (ValidationMessage each : found) {
+            countSteps(context, Arrays.toString(each.getArguments()).length() / CHARACTERS_PER_STEP);
+            String message = each.getMessage();
+            copies.add(ValidationMessage.builder()
+                    .type(each.getType())
+                    .instanceLocation(each.getInstanceLocation())
+                    .instanceNode(each.getInstanceNode())
+                    .evaluationPath(each.getEvaluationPath())
+                    .messageSupplier(() -> message)
+                    .build());
+        }
+        return copies;
     }
 
     private static Set<ValidationMessage> truncate(Set<ValidationMessage> found, int examples) {

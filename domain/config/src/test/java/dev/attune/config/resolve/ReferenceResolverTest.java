@@ -1,6 +1,7 @@
 package dev.attune.config.resolve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.attune.config.format.Document;
@@ -9,8 +10,11 @@ import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("StringConcatToTextBlock")
@@ -104,6 +108,41 @@ final class ReferenceResolverTest {
                 .isEqualTo(Map.of("logging.level[com.foo]", "DEBUG", "logging.level[com.bar]", "WARN", "l[0]", "x"));
     }
 
+    @Test
+    void valuesThatExpandTooFar_areRefused() {
+        put("orders", "b.yaml", "v: " + "x".repeat(100_000) + "\n" + repeatLines(200, "k@: ${v}"));
+        String name = "n".repeat(900);
+        String circle = "a: ${" + name + "}\n" + name + ": ${a}\n";
+
+        assertThat(bind(repeatLines(20, "k@: ${b.yaml#v}")).values()).hasSize(1);
+        for (String text : List.of(
+                repeatLines(200, "k@: ${b.yaml#v}"),
+                repeatLines(200, "k@: ${b.yaml#k@}"),
+                circle + "b: " + "${a}".repeat(80_000),
+                "a: " + "${".repeat(64) + "x".repeat(300_000) + "}".repeat(64)))
+            assertThatThrownBy(() -> bind(text)).hasMessageContaining("expanded, the values need more than");
+    }
+
+    @Test
+    void storedReferences_haveAHigherLimit() {
+        Map<String, String> bindings = Map.of("b.yaml#v", "x".repeat(100_000));
+
+        for (boolean fixed : List.of(false, true)) {
+            assertThat(References.pieces(List.of("${b.yaml#v}".repeat(200)), bindings, fixed))
+                    .hasSize(1);
+            assertThatThrownBy(() -> References.pieces(List.of("${b.yaml#v}".repeat(9_000)), bindings, fixed))
+                    .hasMessageContaining("expanded");
+        }
+    }
+
+    @Test
+    void repeatedImports_countOnce_andTooManyAreRefused() {
+        assertThat(Imports.of("orders", Map.of(Imports.KEY, "b,a,b,a")))
+                .map(FileName::file)
+                .containsExactly("b", "a");
+        assertThat(refused("attune.import:\n" + repeatLines(500, "- f@"))).hasMessageContaining("more than 128 files");
+    }
+
     private ReferenceResolver.Bindings bind(String text) {
         ReferenceResolver resolver = new ReferenceResolver(FILE, Document.read(FILE.file(), Bytes.utf8(text)));
         for (var missing = resolver.missing(); !missing.isEmpty(); missing = resolver.missing())
@@ -123,5 +162,11 @@ final class ReferenceResolverTest {
     private static Layer layer(String application, String file, String text) {
         Map<String, String> keys = Objects.requireNonNull(Documents.keys(file, Bytes.utf8(text)));
         return Layer.of(new Coordinate("prod", application, "default", file), 1, keys, Map.of(), false);
+    }
+
+    private static String repeatLines(int count, String line) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> line.replace("@", "" + i) + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -173,6 +173,27 @@ final class FileSchemaTest {
                 .hasMessageContaining("/pool/size");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{'enum': ['@']}", "{'not': {'title': '@'}}", "{'contains': {'const': '@'}}"})
+    void violations_quoteOnlyTheStartOfALongSchema(String rule) {
+        FileSchema schema = schema(
+                ("{'additionalProperties': " + rule + "}").replace('\'', '"').replace("@", "x".repeat(9_000)));
+
+        assertThatThrownBy(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: [1]\nb: [1]"))))
+                .message()
+                .contains("/a", "/b", "xx…")
+                .hasSizeLessThan(1_000);
+    }
+
+    @Test
+    void subschemasTimesValues_areLimited() {
+        FileSchema schema =
+                schema("{\"additionalProperties\": {\"items\": {\"allOf\": [" + "{},".repeat(5_000) + "{}]}}}");
+
+        assertThatThrownBy(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: [" + "1,".repeat(4_100) + "1]"))))
+                .hasMessageContaining("takes more than 20000000 steps");
+    }
+
     private static FileSchema schema(String text) {
         return FileSchema.of("a.schema.json", Bytes.utf8(text));
     }

@@ -144,9 +144,10 @@ final class EvaluationCalls {
     private static Message resolveAll(FlagSet flags, ResolveAllRequest request) {
         JsonNode context = Structs.toJson(request.getContext());
         ResolveAllResponse.Builder response = ResolveAllResponse.newBuilder().setMetadata(Structs.of(flags.metadata()));
-        for (String name : flags.names())
-            if (flags.evaluate(name, context) instanceof FlagEvaluation.Value found && found.value() != null)
+        flags.evaluateAll(context).forEach((name, result) -> {
+            if (result instanceof FlagEvaluation.Value found && found.value() != null)
                 response.putFlags(name, toAnyFlag(found, found.value()));
+        });
         return response.build();
     }
 

@@ -3,6 +3,10 @@ package dev.attune.facades.openfeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import dev.attune.config.record.Excerpts;
 import dev.attune.http.Json;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.SoftCache;
@@ -11,6 +15,8 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -30,6 +36,7 @@ final class FlagSet {
     private static final String EVALUATORS = "$evaluators";
     private static final int SELECTIONS_MAX = 64;
     private static final long METADATA_ENTRY_BYTES = 50;
+    private static final int TOTAL_STEPS_MAX = 20_000_000;
 
     private final Supplier<String> text;
     private final JsonNode evaluators;
@@ -159,15 +166,59 @@ final class FlagSet {
     Set<String> findChanged(FlagSet other) {
         Set<String> names = new TreeSet<>(flags.keySet());
         names.addAll(other.flags.keySet());
+        IdentityHashMap<JsonNode, HashCode> digests = new IdentityHashMap<>();
         names.removeIf(name -> {
             Flag flag = flags.get(name);
-            return flag != null && flag.equals(other.flags.get(name));
+            Flag former = other.flags.get(name);
+            return flag != null
+                    && former != null
+                    && flag.definition.equals(former.definition)
+                    && flag.metadata.equals(former.metadata)
+                    && flag.ruleError.equals(former.ruleError)
+                    && digest(flag.rule, digests).equals(digest(former.rule, digests));
         });
         return names;
     }
 
+    /** Reads a shared rule once, however many rules use it. */
+    private static HashCode digest(JsonNode rule, IdentityHashMap<JsonNode, HashCode> known) {
+        HashCode digest = known.get(rule);
+        if (digest != null) return digest;
+        Hasher hasher = Hashing.murmur3_128()
+                .newHasher()
+                .putUnencodedChars(rule.getNodeType().name())
+                .putUnencodedChars(rule.asText());
+        rule.fieldNames().forEachRemaining(hasher::putUnencodedChars);
+        for (JsonNode child : rule) hasher.putBytes(digest(child, known).asBytes());
+        digest = hasher.hash();
+        if (rule.isContainerNode()) known.put(rule, digest);
+        return digest;
+    }
+
+    /** Evaluates every flag, or fails with {@code TOO_LARGE} if the rules take too many steps in total. */
+    Map<String, FlagEvaluation> evaluateAll(JsonNode context) {
+        ObjectNode data = merge(context, Json.object());
+        Map<String, FlagEvaluation> results = new LinkedHashMap<>();
+        long steps = 0;
+        for (String name : names()) {
+            RuleEvaluator evaluator = new RuleEvaluator(bucketing);
+            results.put(name, evaluate(name, data, evaluator));
+            steps += Math.min(evaluator.steps(), RuleEvaluator.STEPS_MAX);
+            if (steps > TOTAL_STEPS_MAX)
+                throw new AttuneException(
+                        ErrorCode.TOO_LARGE,
+                        "The rules of all flags take more than " + TOTAL_STEPS_MAX
+                                + " steps. Evaluate single flags, or select a flag set.");
+        }
+        return results;
+    }
+
     /** @param context the attributes of the user, as a JSON object */
     FlagEvaluation evaluate(String name, JsonNode context) {
+        return evaluate(name, merge(context, Json.object()), new RuleEvaluator(bucketing));
+    }
+
+    private FlagEvaluation evaluate(String name, ObjectNode data, RuleEvaluator evaluator) {
         Flag flag = flags.get(name);
         if (flag == null)
             return new FlagEvaluation.Failure(
@@ -176,12 +227,11 @@ final class FlagSet {
             return new FlagEvaluation.Value(null, "DISABLED", "", flag.metadata);
         if (!flag.ruleError.isEmpty()) return ruleFailure(FlagEvaluation.Code.PARSE_ERROR, name, flag, flag.ruleError);
         if (flag.rule.isNull()) return selectDefault(name, flag, "STATIC");
-        ObjectNode data = merge(context, Json.object());
         data.putObject(PROPERTIES)
                 .put(FLAG_KEY, name)
                 .put("timestamp", Instant.now().getEpochSecond());
         try {
-            JsonNode result = new RuleEvaluator(bucketing).evaluate(flag.rule, data);
+            JsonNode result = evaluator.evaluate(flag.rule, data);
             return result.isNull()
                     ? selectDefault(name, flag, "DEFAULT")
                     : selectVariant(name, flag, RuleValues.toText(result), "TARGETING_MATCH");
@@ -205,7 +255,10 @@ final class FlagSet {
         JsonNode value = flag.definition.path("variants").get(variant);
         return value == null
                 ? new FlagEvaluation.Failure(
-                        FlagEvaluation.Code.GENERAL, "Flag " + name + " has no variant " + variant + ".", flag.metadata)
+                        FlagEvaluation.Code.GENERAL,
+                        "Flag " + name + " has no variant " + Excerpts.truncate(variant, RuleException.LENGTH_MAX)
+                                + ".",
+                        flag.metadata)
                 : new FlagEvaluation.Value(value, reason, variant, flag.metadata);
     }
 }

@@ -113,7 +113,7 @@ final class OfrepRoutes implements Routes {
         return evaluate(request, Json.object(), (flags, context) -> {
             ObjectNode json = Json.object();
             ArrayNode results = json.putArray("flags");
-            for (String name : flags.names()) results.add(toJson(name, flags.evaluate(name, context)));
+            flags.evaluateAll(context).forEach((name, result) -> results.add(toJson(name, result)));
             json.set("metadata", flags.metadata());
             String selector = URLEncoder.encode(caller(request).selector(), StandardCharsets.UTF_8);
             json.putArray("eventStreams")

@@ -21,6 +21,7 @@ final class RuleEvaluator {
 
     private static final int CHARACTERS_PER_STEP = 16;
     private static final int NESTING_MAX = 128;
+    private static final int COMPARISONS_PER_STEP = 1_024;
 
     private final Bucketing bucketing;
     private long steps;
@@ -48,10 +49,28 @@ final class RuleEvaluator {
         return result;
     }
 
+    long steps() {
+        return steps;
+    }
+
+    private void charge(long more) {
+        steps += more;
+        if (steps > STEPS_MAX) throw new RuleException("it takes more than " + STEPS_MAX + " steps");
+    }
+
+    /** A search in a string may compare the wanted text at every position. */
+    private JsonNode search(List<JsonNode> arguments, JsonNode data) {
+        JsonNode container = RuleFunctions.argument(arguments, 1);
+        if (container.isTextual())
+            charge((long) container.asText().length()
+                    * RuleValues.toText(arguments.get(0)).length()
+                    / COMPARISONS_PER_STEP);
+        return RuleFunctions.apply("in", arguments, data);
+    }
+
     /** Charges the size of a value, which bounds the work and the memory of the operator that receives it. */
     private void count(JsonNode value, int depth) {
-        steps += 1 + (value.isTextual() ? value.asText().length() / CHARACTERS_PER_STEP : 0);
-        if (steps > STEPS_MAX) throw new RuleException("it takes more than " + STEPS_MAX + " steps");
+        charge(1L + (value.isTextual() ? value.asText().length() / CHARACTERS_PER_STEP : 0));
         if (depth > NESTING_MAX) throw new RuleException("it builds a value that is nested too deeply");
         if (value.isContainerNode()) for (JsonNode child : value) count(child, depth + 1);
     }
@@ -65,6 +84,7 @@ final class RuleEvaluator {
             case "==", "===", "!=", "!==", "<", "<=", ">", ">=" -> BooleanNode.valueOf(compare(operator, rules, data));
             case "map", "filter" -> transform(operator.equals("filter"), rules, data);
             case "all", "some", "none" -> BooleanNode.valueOf(quantify(operator, rules, data));
+            case "in" -> search(toList(evaluate(operands, data)), data);
             case "reduce" -> reduce(rules, data);
             case "fractional" -> bucketing.evaluate(toList(evaluate(operands, data)), data);
             case "!", "!!" -> RuleFunctions.apply(operator, List.of(evaluate(rules, 0, data)), data);

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.DoubleBinaryOperator;
@@ -110,9 +111,7 @@ final class RuleFunctions {
     }
 
     private static JsonNode concatenate(List<JsonNode> arguments) {
-        StringBuilder text = new StringBuilder();
-        for (JsonNode argument : arguments) text.append(RuleValues.toText(argument));
-        return TextNode.valueOf(text.toString());
+        return TextNode.valueOf(RuleValues.join("", Iterables.transform(arguments, RuleValues::toText)));
     }
 
     private static JsonNode substring(List<JsonNode> arguments) {

@@ -16,6 +16,10 @@ final class RuleLinker {
 
     private final JsonNode evaluators;
     private final Map<String, Linked> shared = new HashMap<>();
+    private final Map<String, FailedLink> failed = new HashMap<>();
+
+    /** A shared rule that cannot be used at this depth or below it. */
+    private record FailedLink(int depth, RuleException cause) {}
 
     /**
      * A rule without references.
@@ -67,11 +71,24 @@ final class RuleLinker {
         if (!evaluators.has(name)) throw new RuleException("$evaluators has no rule " + name);
         Linked linked = shared.get(name);
         if (linked == null) {
-            linked = link(evaluators.get(name), depth + 1);
+            linked = linkShared(name, depth);
             shared.put(name, linked);
         }
         if (depth + linked.height > DEPTH_MAX) throw tooDeep();
         return linked;
+    }
+
+    private Linked linkShared(String name, int depth) {
+        FailedLink earlier = failed.get(name);
+        if (earlier != null && depth >= earlier.depth) throw earlier.cause;
+        // A reference to the rule from inside it finds this entry.
+        failed.put(name, new FailedLink(0, tooDeep()));
+        try {
+            return link(evaluators.get(name), depth + 1);
+        } catch (RuleException e) {
+            failed.put(name, new FailedLink(depth, e));
+            throw e;
+        }
     }
 
     private static RuleException tooDeep() {

@@ -2,6 +2,8 @@ package dev.attune.facades.openfeature;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
+import dev.attune.model.config.Release;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.StringJoiner;
@@ -42,8 +44,15 @@ final class RuleValues {
         if (value.isNumber()) return format(value.asDouble());
         if (value.isObject()) return "[object Object]";
         if (!value.isArray()) return value.asText();
-        StringJoiner joined = new StringJoiner(",");
-        for (JsonNode element : value) joined.add(element.isNull() ? "" : toText(element));
+        return join(",", Iterables.transform(value, element -> element.isNull() ? "" : toText(element)));
+    }
+
+    /** Joins strings, which may repeat a long value, up to the size of a file. */
+    static String join(String separator, Iterable<String> parts) {
+        StringJoiner joined = new StringJoiner(separator);
+        for (String part : parts)
+            if (joined.add(part).length() > Release.TEXT_BYTES_MAX)
+                throw new RuleException("it builds a string that is too long");
         return joined.toString();
     }
 

@@ -3,6 +3,7 @@ package dev.attune.facades.spring;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
+import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.facades.ClientIdentity;
 import dev.attune.facades.ListedInstance;
 import dev.attune.facades.PollingInstances;
@@ -202,6 +203,7 @@ final class EnvironmentRoutes implements Routes {
 
     private String resolve(PropertySources.Found found, String text) {
         return new Placeholders(MergedText.keys(sources.parse(found, true), false)::get)
+                .reportMemoryTo(ExpansionLimit.forResolvedValues()::count)
                 .resolve(text)
                 .text();
     }

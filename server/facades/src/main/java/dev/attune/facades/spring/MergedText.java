@@ -2,10 +2,12 @@ package dev.attune.facades.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.config.format.Document;
+import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.facades.PropertiesText;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.MergedKeys;
+import dev.attune.model.config.PackedKeys;
 import dev.attune.model.config.Placeholders;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +27,8 @@ final class MergedText {
         for (PropertySources.Source each : sources) merged.add(each.keys());
         Map<String, String> keys = merged.keys();
         if (!resolved) return keys;
-        Placeholders placeholders = new Placeholders(keys::get);
+        Placeholders placeholders =
+                new Placeholders(keys::get).reportMemoryTo(ExpansionLimit.forResolvedValues()::count);
         Map<String, String> values = new LinkedHashMap<>();
         keys.forEach((key, value) -> values.put(key, placeholders.resolve(value).text()));
         return values;
@@ -33,6 +36,7 @@ final class MergedText {
 
     /** A line for each key, in the order of their names. */
     static String properties(Map<String, String> keys) {
+        ExpansionLimit.forResolvedValues().countText(PackedKeys.countCharacters(keys));
         StringBuilder text = new StringBuilder();
         new TreeMap<>(keys).forEach((key, value) -> text.append(text.isEmpty() ? "" : "\n")
                 .append(key)

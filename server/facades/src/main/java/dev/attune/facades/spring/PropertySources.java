@@ -1,8 +1,10 @@
 package dev.attune.facades.spring;
 
+import com.google.common.collect.Maps;
 import dev.attune.access.Principal;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
+import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ServedText;
 import dev.attune.model.AttuneException;
@@ -11,6 +13,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.PackedKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,6 +38,8 @@ final class PropertySources {
 
     private static final List<String> SUFFIXES = List.of(".properties", ".yml", ".yaml", ".json", ".toml", ".xml");
     private static final Pattern CIPHER = Pattern.compile("\\{cipher}" + EncryptionRoutes.SELECTORS + "(?=\\{sealed:)");
+
+    private static final long KEY_BYTES = 180;
 
     private final FollowedFiles followed;
     private final boolean verbatimBooleans;
@@ -96,17 +102,27 @@ final class PropertySources {
     List<Source> parse(Found found, boolean escaped) {
         Set<String> active = found.profiles;
         List<Source> sources = new ArrayList<>();
+        ExpansionLimit limit = ExpansionLimit.forStoredFiles();
+        List<Map<String, FileContent>> applications = List.of(
+                Maps.uniqueIndex(found.own.files(), FileContent::file),
+                Maps.uniqueIndex(found.shared.files(), FileContent::file));
         for (String ending : listEndings(active))
-            for (ConfigUpdate files : List.of(found.own, found.shared))
+            for (Map<String, FileContent> files : applications)
                 for (String name : new LinkedHashSet<>(List.of(found.application, SHARED)))
-                    for (String suffix : SUFFIXES)
-                        for (FileContent file : files.files())
-                            if (file.file().equals(name + ending + suffix)) documents(file, active, escaped, sources);
+                    for (String suffix : SUFFIXES) {
+                        FileContent file = files.get(name + ending + suffix);
+                        if (file != null)
+                            documents(file, active, escaped, source -> {
+                                limit.count(KEY_BYTES * source.keys.size());
+                                limit.countText(PackedKeys.countCharacters(source.keys));
+                                sources.add(source);
+                            });
+                    }
         return sources;
     }
 
     /** Adds those documents of a file, and of what it imports, that count for these profiles; later ones win. */
-    private void documents(FileContent file, Set<String> active, boolean escaped, List<Source> sources) {
+    private void documents(FileContent file, Set<String> active, boolean escaped, Consumer<Source> sources) {
         for (FileLayer layer : file.layers()) {
             Document document = Document.of(layer);
             List<Part> documents = verbatimBooleans ? document.documents() : document.normalizeBooleans();
@@ -116,7 +132,7 @@ final class PropertySources {
                 documents.get(i).keys().forEach((key, value) -> keys.put(key, filled(layer, value, escaped)));
                 keys.keySet().removeIf(key -> key.startsWith("attune.import"));
                 String place = documents.size() == 1 ? "" : " (document #" + i + ")";
-                sources.add(new Source("attune:" + layer.file() + place, keys));
+                sources.accept(new Source("attune:" + layer.file() + place, keys));
             }
         }
     }

@@ -1,10 +1,13 @@
 package dev.attune.facades.openfeature;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.config.flags.RuleOperators;
 import dev.attune.http.Json;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,5 +151,43 @@ final class FlagSetTest {
         FlagSet now = parse("{\"flags\": {\"a\": {\"defaultVariant\": \"off\"}, \"b\": {}, \"d\": {}}}");
 
         assertThat(now.findChanged(before)).containsExactly("a", "c", "d");
+    }
+
+    private static FlagSet shareRule(int flags, String rule) {
+        String definitions = IntStream.range(0, flags)
+                .mapToObj(i -> "'f" + i + "': {'targeting': {'$ref': 'r'}}")
+                .collect(Collectors.joining(","));
+        return parse(("{'$evaluators': {'r': " + rule + "}, 'flags': {" + definitions + "}}")
+                .replace('\'', '"')
+                .replace("@", "x".repeat(100_000)));
+    }
+
+    @Test
+    void failures_quoteOnlyTheStartOfALongName() {
+        for (String rule : List.of("{'$ref': '@'}", "{'cat': '@'}"))
+            assertThat(evaluated(shareRule(2, rule), "f1")).contains("xx…").hasSizeLessThan(300);
+    }
+
+    @Test
+    void workOnLongStrings_isLimited() {
+        assertThat(evaluated(shareRule(1, "{'in': ['@', '@']}"), "f0")).contains("steps");
+        assertThat(evaluated(shareRule(1, "{'cat': {'map': [[" + "1,".repeat(30) + "1], '@']}}"), "f0"))
+                .contains("too long");
+    }
+
+    @Test
+    void stepsOfAllFlags_areLimited() {
+        assertThat(shareRule(1_000, "{'!': '@'}").evaluateAll(ADA)).hasSize(1_000);
+        assertThatThrownBy(() -> shareRule(4_000, "{'!': '@'}").evaluateAll(ADA))
+                .hasMessageContaining("all flags");
+    }
+
+    @Test
+    void changedSharedRule_changesItsFlags() {
+        FlagSet flags = shareRule(2, "{'+': [1, 2]}");
+
+        assertThat(flags.findChanged(shareRule(2, "{'+': [1, 2]}"))).isEmpty();
+        for (String rule : List.of("{'-': [1, 2]}", "{'+': [1, '2']}", "{'+': [2, 1]}"))
+            assertThat(flags.findChanged(shareRule(2, rule))).containsExactly("f0", "f1");
     }
 }

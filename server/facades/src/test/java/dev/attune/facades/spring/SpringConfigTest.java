@@ -162,4 +162,13 @@ final class SpringConfigTest {
                     .contains("\"a\":\"on\",\"b[0]\":\"NO\"");
         }
     }
+
+    @Test
+    void plainFileWhosePlaceholdersExpandTooFar_isServedOnlyUnresolved() throws Exception {
+        server.release("nested", "site.conf", "${".repeat(64) + "x".repeat(600_000) + "}".repeat(64));
+
+        assertThat(get("/nested/default/main/site.conf", "Accept", "*/*")).startsWith("413");
+        assertThat(get("/nested/default/main/site.conf?resolvePlaceholders=false", "Accept", "*/*"))
+                .startsWith("200");
+    }
 }

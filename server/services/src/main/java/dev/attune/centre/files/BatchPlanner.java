@@ -7,6 +7,7 @@ import dev.attune.centre.files.FileBatch.Item;
 import dev.attune.centre.files.ReleaseGate.Clearance;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Draft;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchPlanner {
     // Every release stores the message.
     private static final int MESSAGES_LENGTH_MAX = 1_000_000;
+    private static final int FAILURE_LENGTH_MAX = 2_000;
 
     private final FileWrites writes;
     private final AsyncLoop loop;
@@ -53,8 +55,13 @@ final class BatchPlanner {
     private final Importers importers;
     private final Deque<Member> queue = new ArrayDeque<>();
     private final Set<Coordinate> visited = new HashSet<>();
-    private final Map<Coordinate, FilePlan> plans = new HashMap<>();
+    private final Map<Coordinate, PlannedFile> plans = new HashMap<>();
+    // Files with the same imports share their conditions.
+    private final Set<Compare> compares = new LinkedHashSet<>();
     private final Map<Coordinate, AttuneException> failures = new HashMap<>();
+    private long addedBytes;
+
+    private record PlannedFile(long release, List<Operation> operations) {}
 
     /** An item with the stored state of its file. */
     record Member(Item item, FileSnapshot snapshot) {
@@ -144,15 +151,35 @@ final class BatchPlanner {
                 queue.push(member);
                 needed.forEach(each -> queue.push(Objects.requireNonNull(members.get(each))));
             } else if (failure == null) {
-                plans.put(file, admitted.plan);
+                addPlan(file, admitted.plan);
                 if (admitted.layer != null) pending.addLayer(file, admitted.layer);
             } else {
                 Throwable cause = Problems.unwrap(failure);
                 ErrorCode code = cause instanceof AttuneException known ? known.code() : ErrorCode.INTERNAL;
-                failures.put(file, new AttuneException(code, file + ": " + cause.getMessage(), cause));
+                String message = file + ": " + cause.getMessage();
+                failures.put(
+                        file,
+                        failures.isEmpty() || message.length() <= FAILURE_LENGTH_MAX
+                                ? new AttuneException(code, message, cause)
+                                : new AttuneException(code, Excerpts.truncate(message, FAILURE_LENGTH_MAX)));
             }
             return null;
         });
+    }
+
+    private void addPlan(Coordinate file, FilePlan plan) {
+        Operation.Txn txn = plan.transaction();
+        long release = plan instanceof FilePlan.Unchanged same ? same.release() : 0;
+        if (plan instanceof FilePlan.Publish publish) {
+            release = publish.release().number();
+            // Besides its content, which is already counted, each release stores the values that it refers to.
+            for (Operation each : txn.then())
+                if (each instanceof Operation.Put put) addedBytes += put.value().size();
+            addedBytes -= publish.release().text().size();
+            StagedTxn.requireSize(addedBytes);
+        }
+        compares.addAll(txn.compares());
+        plans.put(file, new PlannedFile(release, txn.then()));
     }
 
     /** @param layer null unless the file has new keys */
@@ -190,11 +217,12 @@ final class BatchPlanner {
         return writes.gate()
                 .admitPartOfBatch(snapshot, text, pending, draft, clearance)
                 .thenCompose(bound -> {
+                    TxnAttachments bindings = new TxnAttachments(bound.bindings(), List.of(), List.of());
                     Supplier<Layer> layer = () -> ReferenceBinder.layer(
                             file,
                             Objects.requireNonNull(
                                     planner.read(file, format, content).keys()),
-                            bound);
+                            bindings);
                     return writes.skipIfUnchanged(
                                     snapshot,
                                     content,
@@ -206,20 +234,17 @@ final class BatchPlanner {
 
     private FileBatch.Checked collect(List<Compare> conditions) {
         List<Long> releases = new ArrayList<>();
-        Set<Compare> compares = new LinkedHashSet<>(conditions);
+        compares.addAll(conditions);
         List<Operation> operations = new ArrayList<>();
         Map<Coordinate, AttuneException> failed = new LinkedHashMap<>();
         for (Coordinate file : members.keySet()) {
-            FilePlan plan = plans.get(file);
+            PlannedFile plan = plans.get(file);
             if (plan == null) {
                 failed.put(file, failures.get(file));
                 continue;
             }
-            compares.addAll(plan.transaction().compares());
-            operations.addAll(plan.transaction().then());
-            if (plan instanceof FilePlan.Publish publish)
-                releases.add(publish.release().number());
-            else releases.add(plan instanceof FilePlan.Unchanged same ? same.release() : 0L);
+            operations.addAll(plan.operations);
+            releases.add(plan.release);
         }
         return new FileBatch.Checked(new FileBatch.Planned(releases, List.copyOf(compares), operations), failed);
     }

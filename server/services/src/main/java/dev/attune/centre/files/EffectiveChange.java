@@ -7,6 +7,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.resolve.EffectiveKeys;
+import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
 import dev.attune.model.config.Coordinate;
@@ -115,23 +116,29 @@ final class EffectiveChange {
         for (String overlay : Lookup.order(cluster, ""))
             for (Layer each : layers.values())
                 if (each.file().cluster().equals(overlay)) visible.putIfAbsent(each.name(), each);
-        Map<String, Map<String, String>> files = new TreeMap<>();
+        Map<String, Layer> files = new TreeMap<>();
         for (Layer each : visible.values())
             if (each.file().application().equals(application))
-                files.put(
-                        each.file().file(), EffectiveKeys.of(each, visible::get).keys());
+                files.put(each.file().file(), each);
+        // Many files can import the same keys, so only one file's keys are held at a time.
         MergedKeys merged = new MergedKeys();
-        files.values().forEach(merged::add);
-        Placeholders placeholders = new Placeholders(merged.keys()::get);
+        files.values()
+                .forEach(layer ->
+                        merged.add(EffectiveKeys.of(layer, visible::get).keys()));
+        ExpansionLimit limit = ExpansionLimit.forStoredFiles();
+        Placeholders placeholders =
+                new Placeholders(merged.keys()::get).reportMemoryTo(ExpansionLimit.forResolvedValues()::count);
         Set<Value> values = new HashSet<>();
-        files.forEach((file, keys) -> keys.forEach((key, value) -> {
-            if (wanted.test(key))
-                values.add(new Value(
-                        file,
-                        key,
-                        secrets.decryptToCompare(
-                                changed.file(), placeholders.resolve(value).text())));
-        }));
+        files.forEach(
+                (file, layer) -> EffectiveKeys.of(layer, visible::get).keys().forEach((key, value) -> {
+                    if (!wanted.test(key)) return;
+                    limit.count(LayerMeter.estimateBytes(key, value));
+                    values.add(new Value(
+                            file,
+                            key,
+                            secrets.decryptToCompare(
+                                    changed.file(), placeholders.resolve(value).text())));
+                }));
         return values;
     }
 

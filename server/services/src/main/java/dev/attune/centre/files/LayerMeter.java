@@ -15,11 +15,15 @@ final class LayerMeter {
 
     /** Counts a layer and returns it, or fails with {@code TOO_LARGE}. */
     Layer count(Layer layer) {
-        layer.keys().forEach((key, value) -> bytes += KEY_BYTES + key.length() + value.length());
+        layer.keys().forEach((key, value) -> bytes += estimateBytes(key, value));
         if (bytes <= bytesMax) return layer;
         throw new AttuneException(
                 ErrorCode.TOO_LARGE,
                 "The files that this release depends on need more than " + bytesMax
                         + " bytes of memory (derived from ATTUNE_HEAP).");
+    }
+
+    static long estimateBytes(String key, String value) {
+        return (long) KEY_BYTES + key.length() + value.length();
     }
 }

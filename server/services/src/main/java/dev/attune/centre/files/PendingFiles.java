@@ -2,13 +2,16 @@ package dev.attune.centre.files;
 
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
+import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.http.memory.SoftCache;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +23,7 @@ final class PendingFiles {
     private final Map<Coordinate, Bytes> contents;
     // Only the files that others use stay parsed.
     private final Map<Coordinate, Supplier<Layer>> planned = new HashMap<>();
-    private final Map<Coordinate, Layer> layers = new HashMap<>();
+    private final SoftCache<Coordinate, Layer> layers = new SoftCache<>(ReferenceResolver.FILES_MAX);
     private final Map<FileName, FileSettings> settings = new HashMap<>();
     private final Set<Coordinate> missed = new LinkedHashSet<>();
 
@@ -49,7 +52,11 @@ final class PendingFiles {
     /** Returns the keys of a planned file. Returns null for any other file, and notes it if it is pending. */
     @Nullable Layer findLayer(Coordinate file) {
         Supplier<Layer> layer = planned.get(file);
-        if (layer != null) return layers.computeIfAbsent(file, same -> layer.get());
+        if (layer != null) {
+            Layer parsed = Objects.requireNonNullElseGet(layers.get(file), layer);
+            layers.put(file, parsed);
+            return parsed;
+        }
         if (contents.containsKey(file)) missed.add(file);
         return null;
     }

@@ -3,6 +3,7 @@ package dev.attune.centre.files;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
@@ -60,7 +61,8 @@ final class ReferenceBinder {
             LayerMeter meter) {
         Iterator<FileName> missing = resolver.missing().iterator();
         if (!missing.hasNext())
-            return CompletableFuture.completedFuture(new TxnAttachments(resolver.bind(), compares, List.of()));
+            return CompletableFuture.completedFuture(
+                    new TxnAttachments(ParseMeter.measure(resolver::bind, bound -> null), compares, List.of()));
         FileName name = missing.next();
         return layer(snapshot.file(), snapshot.level(), name, pending, compares).thenCompose(layer -> {
             resolver.provide(name, layer.map(meter::count).orElse(null));

@@ -37,6 +37,8 @@ public final class FileSearch {
     private static final Pattern COMMENT = Pattern.compile("#|!|//|/\\*|<!--");
     private static final Pattern PARENT = Pattern.compile("\\W*+([\\w.-]++)\\W*+");
     private static final int VALUE_CHARS_MAX = 2 << 20;
+    // Beyond this work, matching lines are reported even if they repeat a key.
+    private static final long COMPARED_CHARS_MAX = 64 << 20;
 
     private final FileService files;
     private final SettingsService settings;
@@ -75,6 +77,7 @@ public final class FileSearch {
         private final Map<String, Map<String, FileSettings>> known = new LinkedHashMap<>();
         private int seen;
         private long valueChars;
+        private long comparedChars;
 
         Running(Principal caller, Wish wish) {
             this.caller = caller;
@@ -130,6 +133,10 @@ public final class FileSearch {
         private boolean repeats(String line, SearchResponse.Hit hit) {
             if (COMMENT.matcher(line).lookingAt()) return false;
             String value = Objects.requireNonNull(hit.value());
+            comparedChars += line.length()
+                    + value.length()
+                    + Objects.requireNonNull(hit.key()).length();
+            if (comparedChars > COMPARED_CHARS_MAX) return false;
             Matcher parent = PARENT.matcher(line);
             return parent.matches()
                     ? Objects.requireNonNull(hit.key()).contains(parent.group(1)) || value.contains(parent.group(1))

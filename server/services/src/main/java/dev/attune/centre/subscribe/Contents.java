@@ -1,6 +1,7 @@
 package dev.attune.centre.subscribe;
 
 import dev.attune.config.resolve.EffectiveKeys;
+import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
 import dev.attune.model.config.Coordinate;
@@ -29,7 +30,8 @@ final class Contents {
     private final Collection<String> names;
     private final ViewKey view;
     private final Function<FileName, @Nullable Loaded> find;
-    private final Placeholders placeholders = new Placeholders(this::value);
+    private final Placeholders placeholders =
+            new Placeholders(this::value).reportMemoryTo(ExpansionLimit.forResolvedValues()::count);
     private final FileCache cache;
     private @Nullable Map<String, String> everything;
     private long bytes;

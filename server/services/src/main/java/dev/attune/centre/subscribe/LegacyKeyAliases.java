@@ -2,10 +2,11 @@ package dev.attune.centre.subscribe;
 
 import dev.attune.model.config.KeyPath;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,18 +14,19 @@ import org.jspecify.annotations.Nullable;
  * {@code routes[/api]} they find {@code texts.404} and {@code routes.[/api]}.
  */
 final class LegacyKeyAliases {
+    private static final Pattern INDEX = Pattern.compile("\\[[0-9]+]");
+
     private LegacyKeyAliases() {}
 
     /** The keys, and those whose names were others once under these too. */
     static @Nullable Map<String, String> beside(@Nullable Map<String, String> keys) {
         if (keys == null) return null;
-        Set<String> lists = new LinkedHashSet<>();
-        for (String key : keys.keySet())
-            for (int at = key.indexOf("[0]"); at > 0; at = key.indexOf("[0]", at + 1)) lists.add(key.substring(0, at));
+        NavigableSet<String> firstElements = new TreeSet<>();
+        for (String key : keys.keySet()) if (key.contains("[0]")) firstElements.add(key);
         Map<String, String> earlier = new LinkedHashMap<>();
         keys.forEach((key, value) -> {
             if (key.indexOf('[') < 0) return;
-            String name = earlier(key, lists);
+            String name = earlier(key, firstElements);
             if (!keys.containsKey(name)) earlier.put(name, value);
         });
         if (earlier.isEmpty()) return keys;
@@ -33,13 +35,16 @@ final class LegacyKeyAliases {
         return both;
     }
 
-    private static String earlier(String key, Set<String> lists) {
+    private static String earlier(String key, NavigableSet<String> firstElements) {
+        StringBuilder parent = new StringBuilder();
         StringBuilder name = new StringBuilder();
         List<String> names = KeyPath.names(key);
         for (int i = 0; i < names.size(); i++) {
             String each = names.get(i);
-            boolean number = each.matches("\\[[0-9]+]");
-            if (number && lists.contains(KeyPath.join(names.subList(0, i)))) {
+            boolean number = INDEX.matcher(each).matches();
+            boolean element = number && i > 0 && containsPrefix(firstElements, parent + "[0]");
+            parent.append(i > 0 && !KeyPath.isBracketed(each) ? "." : "").append(each);
+            if (element) {
                 name.append(each);
                 continue;
             }
@@ -47,5 +52,10 @@ final class LegacyKeyAliases {
             name.append(number ? each.substring(1, each.length() - 1) : each);
         }
         return name.toString();
+    }
+
+    private static boolean containsPrefix(NavigableSet<String> keys, String prefix) {
+        String next = keys.ceiling(prefix);
+        return next != null && next.startsWith(prefix);
     }
 }

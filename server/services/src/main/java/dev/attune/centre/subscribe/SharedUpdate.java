@@ -7,6 +7,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.PackedKeys;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Encoder;
@@ -100,7 +101,7 @@ public final class SharedUpdate implements SubscriptionMessage {
     static long bytesOf(FileContent file) {
         long text = Math.max(
                 file.text().size(),
-                file.layers().stream().mapToLong(each -> each.text().size()).sum());
+                file.layers().stream().mapToLong(SharedUpdate::countCharacters).sum());
         return TEXT_COPIES * Math.max(text, PackedKeys.countCharacters(file.keys()))
                 + (file.keys() == null ? 0 : (long) KEY_BYTES * file.keys().size());
     }
@@ -111,5 +112,12 @@ public final class SharedUpdate implements SubscriptionMessage {
         for (FileContent each : update.files())
             bytes += 512 + (each.keys() == null ? 1L : 2L) * each.text().size();
         return (int) Math.min(bytes, SessionProtocol.SERVER_MESSAGE_BYTES_MAX);
+    }
+
+    /** A layer is sent with every file that imports it, including the keys that the file overrides. */
+    private static long countCharacters(FileLayer layer) {
+        return Math.max(
+                layer.text().size(),
+                Math.max(PackedKeys.countCharacters(layer.keys()), PackedKeys.countCharacters(layer.replaced())));
     }
 }

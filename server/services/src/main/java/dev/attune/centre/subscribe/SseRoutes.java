@@ -113,8 +113,12 @@ public final class SseRoutes implements Routes {
         if (message instanceof SharedUpdate shared) {
             ConfigUpdate update = shared.update();
             String event = update.complete() ? "config" : "change";
-            return stream.offer(
-                    Long.toString(update.revision()), event, shared.text(each -> Json.write(toEvent(each))));
+            try {
+                return stream.offer(
+                        Long.toString(update.revision()), event, shared.text(each -> Json.write(toEvent(each))));
+            } catch (AttuneException e) {
+                return send(stream, new SubscriptionMessage.Ended(e.code(), String.valueOf(e.getMessage())));
+            }
         }
         if (message instanceof SubscriptionMessage.Ended ended) {
             stream.offer("", "end", Json.write(new EndEvent(ended.code().name(), ended.message())));

@@ -99,7 +99,7 @@ final class FlagSetTest {
 
         assertThat(evaluated(flag(", \"targeting\": " + doubling), "f"))
                 .startsWith("GENERAL")
-                .contains("steps");
+                .contains("builds a string that is too long");
         assertThat(evaluated(references, "f")).startsWith("PARSE_ERROR").contains("values");
     }
 

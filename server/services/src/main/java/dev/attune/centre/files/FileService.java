@@ -56,6 +56,7 @@ public final class FileService {
 
     private final KeyspaceClient reads;
     private final ApplicationListings listings;
+    private final RolloutIndexCache rollouts = new RolloutIndexCache();
     private final FileWrites writes;
     private final GrayWrites grayWrites;
     private final Secrets secrets;
@@ -410,7 +411,7 @@ public final class FileService {
                     releases.add(0, keep.apply(stored.release()));
                     if (stored.gray()) gray.add(stored.release().number());
                 })
-                .thenCompose(read -> outcomes.resolve(reads, ReadLevel.atLeast(found.revision)))
+                .thenCompose(read -> outcomes.resolve(reads, ReadLevel.atLeast(found.revision), rollouts))
                 .thenApply(resolved -> new ReleasePage<>(
                         releases,
                         gray,

@@ -62,7 +62,7 @@ final class ReferenceBinder {
         Iterator<FileName> missing = resolver.missing().iterator();
         if (!missing.hasNext())
             return CompletableFuture.completedFuture(
-                    new TxnAttachments(ParseMeter.measure(resolver::bind, bound -> null), compares, List.of()));
+                    new TxnAttachments(ParseMeter.measure(resolver::bind), compares, List.of()));
         FileName name = missing.next();
         return layer(snapshot.file(), snapshot.level(), name, pending, compares).thenCompose(layer -> {
             resolver.provide(name, layer.map(meter::count).orElse(null));

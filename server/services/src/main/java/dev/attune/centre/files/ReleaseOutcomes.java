@@ -9,11 +9,8 @@ import dev.attune.config.release.Promotion;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.RolloutRecordCodec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +53,11 @@ public final class ReleaseOutcomes {
 
     /** Reads the remaining evidence and completes with the outcomes by release number. */
     public CompletableFuture<Map<Long, ReleaseOutcome>> resolve(KeyspaceClient reads, ReadLevel level) {
+        return resolve(reads, level, new RolloutIndexCache());
+    }
+
+    CompletableFuture<Map<Long, ReleaseOutcome>> resolve(
+            KeyspaceClient reads, ReadLevel level, RolloutIndexCache index) {
         if (releases.isEmpty()) return CompletableFuture.completedFuture(Map.of());
         List<Entry> wanted = List.copyOf(releases.values());
         CompletableFuture<Void> later = releases.lastKey() >= pointer.latest()
@@ -67,9 +69,9 @@ public final class ReleaseOutcomes {
                         each -> add(StoredRelease.decode(each)));
         return later.thenCompose(done -> reads.range(Promotion.all(file), level))
                 .thenAccept(found -> found.forEach(this::addPromotion))
-                .thenCompose(done -> reads.range(RolloutKeys.records(file.environment()), level))
+                .thenCompose(done -> index.find(reads, file, level))
                 .thenApply(found -> {
-                    found.forEach(this::addRollout);
+                    rollouts.putAll(found);
                     Map<Long, ReleaseOutcome> outcomes = new HashMap<>();
                     for (Entry each : wanted) outcomes.put(each.number, decide(each));
                     return outcomes;
@@ -80,11 +82,6 @@ public final class ReleaseOutcomes {
         Promotion promotion = Promotion.decode(stored.value());
         promotions.put(promotion.release(), promotion);
         replaced.add(promotion.replaced());
-    }
-
-    private void addRollout(KeyValue stored) {
-        RolloutRecord record = RolloutRecordCodec.decodeRecord(stored.value());
-        for (FileMove move : record.plan().files()) if (move.file().equals(file)) rollouts.put(move.after(), record);
     }
 
     private ReleaseOutcome decide(Entry release) {

@@ -30,7 +30,7 @@ public final class ServedText {
         Bytes text = content.text();
         if (content.layers().isEmpty()) return TextFile.shown(text);
         FileLayer own = content.layers().get(0);
-        if (own.replaced().isEmpty()) return TextFile.shown(text);
+        if (own.keys() == null || own.replaced().isEmpty()) return TextFile.shown(text);
         return TextFile.shown(ParseMeter.measureGroup(() ->
                 KeyEdits.mapped(Document.of(own), (key, value) -> escaped ? own.filled(value) : fill(own, value))));
     }

@@ -26,9 +26,12 @@ final class ConfigFile implements IDefaultValueProvider {
     @Override
     public @Nullable String defaultValue(ArgSpec argument) throws IOException {
         if (!(argument instanceof OptionSpec option)) return null;
-        String name = option.longestName().substring(2);
-        if (name.equals("config")) return null;
-        return properties(option.command()).getProperty(name);
+        if (option.longestName().equals("--config")) return null;
+        for (String name : option.names()) {
+            String value = properties(option.command()).getProperty(name.substring(2));
+            if (value != null) return value;
+        }
+        return null;
     }
 
     private Properties properties(CommandSpec command) throws IOException {

@@ -25,7 +25,11 @@ final class EnvironmentOptions implements IDefaultValueProvider {
 
     @Override
     public @Nullable String defaultValue(ArgSpec argument) throws Exception {
-        String set = argument instanceof OptionSpec option ? environment.get(variable(option.longestName())) : null;
-        return set == null || set.isEmpty() ? next.defaultValue(argument) : set;
+        if (argument instanceof OptionSpec option)
+            for (String name : option.names()) {
+                String value = name.startsWith("--") ? environment.get(variable(name)) : null;
+                if (value != null && !value.isEmpty()) return value;
+            }
+        return next.defaultValue(argument);
     }
 }

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +30,25 @@ final class ConfigFileTest {
         @Option(names = "--data-dir", defaultValue = "attune-data")
         String directory = "";
 
+        @Option(names = {"--data-center", "--data-centre"})
+        String dataCenter = "";
+
         @Override
         public void run() {}
+    }
+
+    @Test
+    void everyNameOfAnOption_isReadFromTheFileAndTheEnvironment() throws IOException {
+        for (String name : List.of("data-center", "data-centre")) {
+            Options options = new Options();
+            environment.clear();
+            assertThat(read(options, name + "=east")).isEmpty();
+            assertThat(options.dataCenter).isEqualTo("east");
+
+            environment.put(EnvironmentOptions.variable("--" + name), "west");
+            assertThat(read(options, name + "=east")).isEmpty();
+            assertThat(options.dataCenter).isEqualTo("west");
+        }
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class FileAgent implements ConfigParticipant {
             return isCurrent(files) ? Optional.empty() : check(files);
         });
         refusal.ifPresent(reason -> log.accept("rejected " + describe(change) + ": " + reason));
-        return refusal.map(change::maskValues);
+        return refusal;
     }
 
     @Override

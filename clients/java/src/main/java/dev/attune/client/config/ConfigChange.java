@@ -42,7 +42,7 @@ public record ConfigChange(ConfigSnapshot before, ConfigSnapshot after) {
 
     /**
      * Returns {@code message} with {@code ***} in place of each configuration value that may be a secret. The SDK does
-     * this itself for key statuses and exceptions of {@link ConfigParticipant#apply}.
+     * this itself for rejection reasons, key statuses and exceptions of {@link ConfigParticipant#apply}.
      */
     public String maskValues(String message) {
         return new ValueMasker(this).mask(message);

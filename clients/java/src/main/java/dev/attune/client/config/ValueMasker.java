@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Removes configuration values from a message before it is sent to the server. It masks all values but those that are
- * written in a file without secrets. Not thread-safe.
+ * written in plaintext in a file. Secrets and values of other files are masked at any length. Not thread-safe.
  */
 final class ValueMasker {
     private static final String MASK = "***";
@@ -36,27 +36,41 @@ final class ValueMasker {
                 int lengthMin = changed.contains(key) ? CHANGED_LENGTH_MIN : OTHER_LENGTH_MIN;
                 if (value.length() >= lengthMin && !value.equals("true") && !value.equals("false")) values.add(value);
             });
-            for (FileContent file : snapshot.files().values())
-                if (file.keys() == null && MaskedSecrets.mayHaveSecrets(file))
-                    plainFiles.add(file.text().toUtf8());
+            snapshot.files().values().forEach(this::addSecrets);
         }
     }
 
-    /** Returns values as written: what a placeholder resolves to may be a secret of another file or of the host. */
+    /** Returns values as written, in which secrets are encrypted. A placeholder may resolve to a secret of the host. */
     private static Set<String> findHarmlessValues(ConfigSnapshot snapshot) {
         Set<String> harmless = new HashSet<>();
-        for (FileContent file : snapshot.files().values()) {
-            if (MaskedSecrets.mayHaveSecrets(file)) continue;
+        for (FileContent file : snapshot.files().values())
             for (FileLayer layer : file.layers())
                 if (layer.keys() != null) harmless.addAll(layer.keys().values());
-        }
         return harmless;
     }
 
-    /** Masks the values of keys, and the longer words that occur in a file without keys. */
+    private void addSecrets(FileContent file) {
+        if (file.keys() == null && MaskedSecrets.mayHaveSecrets(file))
+            plainFiles.add(file.text().toUtf8());
+        for (FileLayer layer : file.layers())
+            for (String escaped : layer.replaced().values()) {
+                String secret = escaped.replace("$${", "${").strip();
+                if (!secret.isEmpty()) values.add(secret);
+                WORD.matcher(secret).results().forEach(word -> values.add(word.group()));
+            }
+    }
+
+    /** A very short value is masked only as a whole word, so that the other words stay readable. */
+    private static String maskValue(String message, String value) {
+        return value.length() >= CHANGED_LENGTH_MIN
+                ? message.replace(value, MASK)
+                : message.replaceAll("(?<![\\p{Alnum}*])" + Pattern.quote(value) + "(?![\\p{Alnum}*])", MASK);
+    }
+
+    /** Masks the values, and the longer words that occur in a file that has secrets but no keys. */
     String mask(String message) {
         String masked = message;
-        for (String value : values) masked = masked.replace(value, MASK);
+        for (String value : values) masked = maskValue(masked, value);
         if (plainFiles.isEmpty()) return masked;
         return WORD.matcher(masked.substring(0, Math.min(masked.length(), MESSAGE_LENGTH_MAX)))
                 .replaceAll(word -> plainFiles.stream().anyMatch(text -> text.contains(word.group()))

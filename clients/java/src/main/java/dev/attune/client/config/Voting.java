@@ -49,17 +49,17 @@ final class Voting {
         return guards.isEmpty() && participants.isEmpty();
     }
 
-    /** The first reason against the change; empty when all agree. */
+    /** Returns the first reason against the change, with secrets masked; empty when all agree. */
     String ask(ConfigChange change) {
         Optional<String> masked = findMaskedKey(change.before(), change.after());
         if (masked.isPresent()) return MaskedSecrets.describe(masked.get());
         for (ConfigGuard each : guards) {
             String reason = reasonOf(() -> each.veto(change));
-            if (!reason.isEmpty()) return reason;
+            if (!reason.isEmpty()) return change.maskValues(reason);
         }
         for (Taking each : participants) {
             String reason = reasonOf(() -> each.participant().prepare(change));
-            if (!reason.isEmpty()) return reason;
+            if (!reason.isEmpty()) return change.maskValues(reason);
         }
         return "";
     }

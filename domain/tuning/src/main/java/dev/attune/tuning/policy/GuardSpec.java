@@ -4,6 +4,8 @@ import dev.attune.tuning.expression.Expression;
 import dev.attune.tuning.signal.PromQlTemplate;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.verdict.Guard;
+import dev.attune.tuning.verdict.GuardVerdict;
+import dev.attune.tuning.verdict.Verdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -12,6 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** A guard as a policy names it: what is measured for it. */
 public sealed interface GuardSpec {
     Guard guard();
+
+    /** Returns whether a result of this guard counts. A report-only guard counts only when it is past its limit. */
+    default boolean enforces(GuardVerdict result) {
+        boolean hasLimit = !Double.isNaN(guard().limit()) && !(this instanceof Alert);
+        return guard().critical() || (hasLimit && result.verdict() == Verdict.FAST_FAIL);
+    }
 
     /**
      * A level, evaluated on each instance.

@@ -118,17 +118,19 @@ public record StageAnalysis(
         }
         StageVerdict verdict = judge.judge(new StageEvidence(
                 compared, stage.canaries(), stage.newErrors(), stage.elapsedMillis(), stage.changedBeside()));
-        for (GuardSpec.Level level : uncompared)
-            verdict = verdict.with(compareWithHistory(level), level.guard().critical());
+        for (GuardSpec.Level level : uncompared) verdict = addResult(verdict, level, compareWithHistory(level));
         ExternalGuardJudge external = new ExternalGuardJudge(
                 query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change);
         for (GuardSpec guard : guards)
-            if (guard instanceof GuardSpec.External each)
-                verdict = verdict.with(external.judge(each), guard.guard().critical());
+            if (guard instanceof GuardSpec.External each) verdict = addResult(verdict, guard, external.judge(each));
         // A deployment also takes instances out of service.
         if (!stalled.isEmpty() && stage.changedBeside().isEmpty())
             verdict = verdict.atLeast(Verdict.FAST_FAIL, stalled + ": the canaries stopped responding");
         return verdict;
+    }
+
+    private static StageVerdict addResult(StageVerdict verdict, GuardSpec guard, GuardVerdict result) {
+        return verdict.with(result, guard.enforces(result));
     }
 
     private boolean hasStalled(GuardSpec guard, GuardEvidence evidence) {

@@ -45,6 +45,23 @@ class StageAnalysisTest {
             Map.of("a", ComparisonSide.CANARY, "b", ComparisonSide.BASELINE, "c", ComparisonSide.BASELINE));
 
     @Test
+    void reportOnlyGuard_failsTheStageOnlyByItsLimit() {
+        sides.replaceAll((id, side) -> ComparisonSide.CANARY);
+        report(CHANGED, NOW, HEALTHY);
+        String promQl = "{name: q, promql: 'max(lag)', limit: 2, critical: false}";
+        String alert = "{name: a, alert: Down, critical: false}";
+        assertThat(judge(promQl + ", " + alert).verdict()).isEqualTo(Verdict.OK);
+        for (ExternalQuery each : store.external().listRegistered(NOW))
+            store.external().record(each, NOW, new Reading(7, 1, 0, ""));
+
+        assertThat(judge(promQl).verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(judge(P95.replace("}", ", limit: 0.01, critical: false}")).verdict())
+                .isEqualTo(Verdict.FAST_FAIL);
+        assertThat(judge(alert).tiles().get(0).verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(judge(alert).verdict()).isEqualTo(Verdict.OK);
+    }
+
+    @Test
     void withoutBaselineOrHistory_onlyALimitDecides() {
         sides.replaceAll((id, side) -> ComparisonSide.CANARY);
         report(CHANGED, NOW, FAILING);

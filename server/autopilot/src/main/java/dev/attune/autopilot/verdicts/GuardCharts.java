@@ -94,7 +94,8 @@ final class GuardCharts {
         if (spec instanceof GuardSpec.Http http && http.aspect() == GuardSpec.Http.Aspect.THROUGHPUT)
             return -guard.margin();
         int sign = guard.worse().sign();
-        return guard.scale() == Guard.Scale.PLAIN ? sign * guard.margin() : Math.pow(1 + guard.margin(), sign) - 1;
+        boolean linear = guard.scale() == Guard.Scale.PLAIN || spec instanceof GuardSpec.PromQl;
+        return linear ? sign * guard.margin() : Math.pow(1 + guard.margin(), sign) - 1;
     }
 
     private static @Nullable Double round(double value) {

@@ -147,6 +147,14 @@ final class NacosHttpTest {
     }
 
     @Test
+    void fileWithoutKeys_isServedWithItsSecret() throws Exception {
+        publish("pin.txt", "pin = {secret}x:7");
+
+        assertThat(nacos.call("GET", CONFIGS + "?accessToken=admin&dataId=pin.txt&group=orders", ""))
+                .isEqualTo("200 pin = x:7");
+    }
+
+    @Test
     void callerWithoutRights_isRefusedAsTheClientsExpect() throws Exception {
         assertThat(nacos.call("GET", CONFIGS + "?dataId=a.yaml&group=orders", ""))
                 .startsWith("403");

@@ -87,7 +87,7 @@ public final class ClusterBootstrap {
             long now = clock.millis();
             boolean valid = found.keyValues().stream()
                     .map(kv -> TokenRecord.of(kv.key(), kv.value()))
-                    .anyMatch(each -> each.role() == Role.ADMIN && !each.isExpired(now));
+                    .anyMatch(each -> each.isAdministratorToken() && !each.isExpired(now));
             return valid ? CompletableFuture.completedFuture(null) : addAdministrator("bootstrap");
         });
     }

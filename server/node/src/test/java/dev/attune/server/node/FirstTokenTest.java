@@ -3,12 +3,17 @@ package dev.attune.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.access.Role;
+import dev.attune.centre.auth.TokenRecord;
 import dev.attune.centre.auth.TokenService;
+import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.consensus.MemberId;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
+import dev.attune.model.kv.Operation;
+import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.options.NodeOptions;
+import dev.attune.store.Command;
 import dev.attune.tuning.signal.Steps;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -21,6 +26,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
@@ -138,6 +144,26 @@ final class FirstTokenTest {
             assertThat(call(node, "GET", "/api/v1/whoami", first, "").statusCode())
                     .isEqualTo(401);
         }
+    }
+
+    @Test
+    void loginOfAnAdministrator_doesNotPreventANewToken() {
+        TokenRecord login = TokenService.record(
+                TokenService.generate(new SecureRandom()),
+                "admin@example.com",
+                Role.ADMIN,
+                clock.millis(),
+                clock.millis() + 60_000);
+        Path file = directory.resolve("admin-token");
+        try (StoreKeyspace keyspace = new StoreKeyspace()) {
+            keyspace.write(new Command.Mutate(null, Operation.Put.of(login.key(), login.value())))
+                    .join();
+
+            new ClusterBootstrap(keyspace, file, Optional.empty(), clock)
+                    .ensureAdministrator()
+                    .join();
+        }
+        assertThat(file).content().startsWith("attune_");
     }
 
     @Test

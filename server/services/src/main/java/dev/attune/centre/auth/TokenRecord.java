@@ -106,6 +106,11 @@ public record TokenRecord(String hash, String name, Role role, long createdMilli
         return name.contains("@");
     }
 
+    /** Returns whether this is an administrator token. A login does not count, because it depends on the identity provider. */
+    public boolean isAdministratorToken() {
+        return role == Role.ADMIN && !isOfLogin();
+    }
+
     /** Whether the token is no longer accepted. */
     public boolean isExpired(long nowMillis) {
         return expiresMillis > 0 && nowMillis >= expiresMillis;

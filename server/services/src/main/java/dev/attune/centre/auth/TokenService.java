@@ -188,8 +188,8 @@ public final class TokenService implements Authorizer {
             TokenRecord each = TokenRecord.of(kv.key(), kv.value());
             if (each.id().equals(id)) {
                 target = kv;
-                administrator = each.role() == Role.ADMIN && !each.isOfLogin();
-            } else if (each.role() == Role.ADMIN && !each.isOfLogin() && !each.isExpired(clock.millis())) {
+                administrator = each.isAdministratorToken();
+            } else if (each.isAdministratorToken() && !each.isExpired(clock.millis())) {
                 otherAdministrator = kv;
             }
         }

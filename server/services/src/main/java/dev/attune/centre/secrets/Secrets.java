@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * the permission gets the plaintext or an error, never a mask. Thread-safe.
  */
 public final class Secrets {
+    private static final int SHORT_TOKEN_LENGTH_MAX = 512;
     /** The application for which the Spring Cloud Config API encrypts values that are meant for any application. */
     private static final String SHARED_APPLICATION = "application";
 
@@ -328,9 +329,14 @@ public final class Secrets {
     private FileContent revealedText(Coordinate file, FileContent content, FilePermissions permissions) {
         Bytes text = revealContent(file, Format.TEXT, content.text(), permissions);
         if (text.equals(content.text())) return content;
+        // Clients mask these in their error reports. They recognize a long secret by its words.
+        Map<String, String> shortSecrets = new LinkedHashMap<>();
+        for (String token : findEncrypted(content))
+            if (token.length() <= SHORT_TOKEN_LENGTH_MAX)
+                shortSecrets.put(token, Placeholders.ofText(reveal(file, token, permissions)));
         // Clients parse layers for keys, and this file has none.
         List<FileLayer> layers = content.layers().stream()
-                .map(layer -> new FileLayer(layer.file(), layer.release(), Bytes.EMPTY, null, Map.of(), false))
+                .map(layer -> new FileLayer(layer.file(), layer.release(), Bytes.EMPTY, null, shortSecrets, false))
                 .toList();
         return new FileContent(
                 content.file(),

@@ -18,7 +18,7 @@ final class TuningContenders {
     static final String GRADIENT2 = "gradient2";
 
     /** Attune's decisions on a clock of their own. */
-    static final String ATTUNE = "attune, compressed";
+    static final String ATTUNE = "attune, accelerated";
 
     /** Attune's decisions by a node. */
     static final String NODE = "attune, through a node";

@@ -85,6 +85,20 @@ final class RoundTripTest {
     }
 
     @Test
+    void importedSettings_replaceRetentionDaysOnlyOnRequest() throws Exception {
+        centre.ok("a: 1", "put", "strict/orders/a.yaml");
+        centre.ok("", "settings", "env", "strict", "--keep-releases", "31");
+        centre.ok("", "export", "strict", "strict.zip");
+        centre.ok("", "settings", "env", "own", "--keep-days", "365");
+
+        assertThat(centre.ok("", "import-env", "own", "strict.zip")).contains("keeps its own settings");
+        assertThat(centre.ok("", "settings", "env", "own")).contains("365").doesNotContain("31");
+
+        centre.ok("", "import-env", "own", "strict.zip", "--replace-settings");
+        assertThat(centre.ok("", "settings", "env", "own")).contains("31").doesNotContain("365");
+    }
+
+    @Test
     void anotherCentre_takesItWithTheKeyOfTheSecrets_andRefusesItWholeWithout() throws Exception {
         centre.ok("", "export", "full", "moved.zip");
         try (OneNode stranger = OneNode.start(directory, "stranger", "k1 " + Centre.key(7))) {

@@ -252,6 +252,25 @@ final class AgentIT {
     }
 
     @Test
+    void checkThatQuotesAShortSecret_doesNotSendItToTheServer() throws Exception {
+        put("quoted", "a.conf", "empty");
+        RunningProcess agent = attune.start(
+                "agent",
+                "prod/quoted",
+                "--dir",
+                directory.resolve("quoted").toString(),
+                "--check",
+                "! grep pin a.conf");
+        processes.add(agent);
+        await().atMost(TIMEOUT).until(() -> agent.errors().contains("managing"));
+        awaitInstances("quoted", 1);
+
+        JsonNode refused = rollOut("quoted", "a.conf", "pin = {secret}x:7");
+
+        assertThat(refused.path("reason").asText()).contains("exited with code 1: pin = ***");
+    }
+
+    @Test
     void secrets_reachProgramsInPlaintextOrNotAtAll_andStaySecretWhenImported() throws Exception {
         put("vault", "a.properties", "user=shop\nPW={secret}old");
         put("vault", "b.yaml", "pw: '{secret}it''s: ${x} #1'\n");

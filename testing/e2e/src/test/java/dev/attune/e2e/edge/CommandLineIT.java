@@ -93,16 +93,31 @@ final class CommandLineIT {
         try (RunningProcess watch = user.start("watch", "prod/revoked");
                 RunningProcess keys = user.start("kv", "watch", "revoked", "--from", "1");
                 RunningProcess agent = user.start("agent", "prod/revoked", "--dir", "revoked");
+                RunningProcess once = user.start(
+                        "exec",
+                        "prod/revoked",
+                        "--once",
+                        "--id",
+                        "once1",
+                        "--settle",
+                        "0",
+                        "--",
+                        "sh",
+                        "-c",
+                        "echo up; exec sleep 600");
                 RunningProcess exec = user.start(
                         "exec", "prod/revoked", "--settle", "0", "--", "sh", "-c", "echo up; exec sleep 600")) {
             keys.awaitLine("put revoked", TIMEOUT);
             exec.awaitLine("up", TIMEOUT);
+            once.awaitLine("up", TIMEOUT);
             // A refusal during startup ends exec. A restart shows that the startup is over.
             attune.runOrFail("put", "prod/revoked/a.yaml", "--text", "v: 2");
             exec.awaitLine("up", TIMEOUT);
             await().atMost(TIMEOUT)
                     .until(() -> watch.errors().contains("watching")
                             && agent.errors().contains("managing"));
+            await().atMost(TIMEOUT).until(() -> attune.runOrFail("instances", "prod", "--restart-required")
+                    .contains("once1"));
 
             attune.runOrFail("token", "revoke", token.path("id").asText());
 
@@ -110,9 +125,11 @@ final class CommandLineIT {
                 assertThat(each.awaitExit(TIMEOUT)).as(each.errors()).isEqualTo(6);
                 assertThat(each.errors()).contains("token");
             }
-            await().atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(exec.errors()).contains("token", "gets no updates"));
-            assertThat(exec.isAlive()).isTrue();
+            for (RunningProcess each : List.of(exec, once)) {
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(each.errors()).contains("token", "gets no updates"));
+                assertThat(each.isAlive()).isTrue();
+            }
         }
     }
 

@@ -131,7 +131,7 @@ public final class ExecCommand implements Callable<Integer> {
                         .map(update -> "attune: running the last working configuration; the current one is rejected: "
                                 + update.reason())
                         .orElse("attune: no node answers; starting with the local copy of the configuration"));
-            int exitCode = once ? agent.exitCode().get() : awaitExit(agent, config);
+            int exitCode = awaitExit(agent, config);
             // A program that succeeds may have started a daemon on purpose.
             if (exitCode == 0) program.release();
             return exitCode;

@@ -11,6 +11,7 @@ import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,7 @@ final class RolloutOptions {
             paramLabel = "ACTION",
             description =
                     "If another rollout is changing one of the files: ${COMPLETION-CANDIDATES} (default: refuse).")
-    IfBusy ifBusy = IfBusy.refuse;
+    @Nullable IfBusy ifBusy;
 
     @Option(
             names = "--webhook",
@@ -127,6 +128,7 @@ final class RolloutOptions {
     /** Returns the body that starts a rollout. The rollout of a change has no files of its own. */
     StartRolloutRequest body(CommandContext context, String message, List<StartRolloutRequest.Edit> files)
             throws IOException {
+        warnOfIgnoredOptions(context.terminal());
         return new StartRolloutRequest(
                 emptyToNull(message),
                 emptyToNull(files),
@@ -136,8 +138,18 @@ final class RolloutOptions {
                 emptyToNull(stages.stream().map(RolloutOptions::parseStage).toList()),
                 inconclusive == null ? null : new StartRolloutRequest.Tolerance(null, null, inconclusive.name()),
                 webhook,
-                ifBusy.name(),
+                ifBusy == null ? null : ifBusy.name(),
                 emptyToNull(guardText(context)));
+    }
+
+    private void warnOfIgnoredOptions(Terminal terminal) {
+        if (!stages.isEmpty()) warnUnless(Strategy.progressive, "--stage", terminal);
+        if (inconclusive != null) warnUnless(Strategy.progressive, "--on-inconclusive", terminal);
+        if (quorum != null && strategy != null) warnUnless(Strategy.atomic, "--quorum", terminal);
+    }
+
+    private void warnUnless(Strategy needed, String option, Terminal terminal) {
+        if (strategy != needed) terminal.say("warning: " + option + " has no effect without --strategy " + needed);
     }
 
     private String guardText(CommandContext context) throws IOException {

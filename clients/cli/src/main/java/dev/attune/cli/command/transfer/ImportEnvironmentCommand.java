@@ -39,8 +39,9 @@ public final class ImportEnvironmentCommand implements Callable<Integer> {
 
     @Option(
             names = "--replace-settings",
-            description = "Replace the approvals, freezes and retention of ENV with those of the export. By"
-                    + " default, these settings are imported only if ENV has no settings yet.")
+            description =
+                    "Replace the approvals, freezes, retention and tuning budgets of ENV with those of the export. By"
+                            + " default, these settings are imported only if ENV has no settings yet.")
     boolean replaceSettings;
 
     @Option(

@@ -7,10 +7,13 @@ import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.output.CliJson;
+import java.util.List;
 import java.util.Optional;
 
 /** The environment settings that come with an import. They are stored last, because they may forbid the import's releases. */
 final class ImportedRules {
+    private static final EnvironmentSettingsResponse UNSET = new EnvironmentSettingsResponse(0, List.of(), 0, 0, null);
+
     private final ApiClient client;
     private final String path;
     private final JsonNode wanted;
@@ -31,7 +34,7 @@ final class ImportedRules {
         if (!differ()) return Optional.empty();
         return Optional.of((isStored(replace)
                         ? "Settings of the environment: "
-                        : "The environment keeps its own settings (approvals, freezes, retention). To import those of the export, use --replace-settings: ")
+                        : "The environment keeps its own settings (approvals, freezes, retention, tuning budgets). To import those of the export, use --replace-settings: ")
                 + CliJson.line(wanted));
     }
 
@@ -41,7 +44,7 @@ final class ImportedRules {
     }
 
     private boolean isStored(boolean replace) {
-        EnvironmentSettingsResponse own = CliJson.read(present, EnvironmentSettingsResponse.class);
-        return replace || (own.approvals() == 0 && own.freezes().isEmpty() && own.keepReleases() == 0);
+        return replace
+                || CliJson.read(present, EnvironmentSettingsResponse.class).equals(UNSET);
     }
 }

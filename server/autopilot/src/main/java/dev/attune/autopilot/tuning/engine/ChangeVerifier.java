@@ -45,7 +45,7 @@ final class ChangeVerifier {
         if (!notInEffect.isEmpty()) return new Judgement(OutcomeEntry.What.REVERTED, notInEffect, true);
         TuningPolicy spec = at.policy().spec();
         for (GuardVerdict each : verdicts)
-            if (each.verdict().rollsBack() && critical(spec, each))
+            if (each.verdict().rollsBack() && isEnforced(spec, each))
                 return new Judgement(OutcomeEntry.What.REVERTED, words(each), true);
         long verify = spec.action().verifyMillis();
         boolean over = nowMillis - watched.lastMillis() >= verify
@@ -59,11 +59,11 @@ final class ChangeVerifier {
         return new Judgement(OutcomeEntry.What.KEPT, told.toString(), known);
     }
 
-    private static boolean critical(TuningPolicy spec, GuardVerdict verdict) {
+    private static boolean isEnforced(TuningPolicy spec, GuardVerdict verdict) {
         Optional<GuardSpec> guard = spec.guards().stream()
                 .filter(each -> each.guard().name().equals(verdict.guard()))
                 .findFirst();
-        return guard.isPresent() && guard.get().guard().critical();
+        return guard.isPresent() && guard.get().enforces(verdict);
     }
 
     private static String words(GuardVerdict verdict) {

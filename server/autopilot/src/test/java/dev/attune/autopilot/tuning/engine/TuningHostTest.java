@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class TuningHostTest {
@@ -216,9 +218,10 @@ class TuningHostTest {
         assertThat(bed.value()).as("an hour later").isNotEqualTo("300");
     }
 
-    @Test
-    void aChangeAfterWhichAGuardBreaks_isTakenBackAndBarred() {
-        policy(TuningFixture.POLICY);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChangeAfterWhichAGuardBreaks_isTakenBackAndBarred(boolean critical) {
+        policy(TuningFixture.POLICY.replace("critical: true", "critical: " + critical));
         bed.signals.level("heap", 0.9);
         bed.steps(host, 6);
         assertThat(bed.value()).isEqualTo("128");

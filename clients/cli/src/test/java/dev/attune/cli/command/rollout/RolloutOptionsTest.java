@@ -1,0 +1,54 @@
+package dev.attune.cli.command.rollout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.GlobalOptions;
+import dev.attune.cli.output.Terminal;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+final class RolloutOptionsTest {
+    private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+    @Test
+    void optionOfAnotherStrategy_causesAWarning() throws IOException {
+        parse("--stage=1", "--on-inconclusive=hold", "--strategy=progressive");
+        parse("--quorum=50");
+        assertThat(errors.toString(UTF_8)).isEmpty();
+
+        parse("--stage=1", "--on-inconclusive=hold");
+        parse("--quorum=50", "--strategy=immediate");
+        assertThat(errors.toString(UTF_8).lines())
+                .containsExactly(
+                        "warning: --stage has no effect without --strategy progressive",
+                        "warning: --on-inconclusive has no effect without --strategy progressive",
+                        "warning: --quorum has no effect without --strategy atomic");
+    }
+
+    @Test
+    void ifBusy_isLeftToTheChangeRequestUnlessGiven() throws IOException {
+        assertThat(parse("--wait").taken()).isNull();
+        assertThat(parse("--wait", "--if-busy=refuse").taken()).isEqualTo("refuse");
+    }
+
+    private StartRolloutRequest parse(String... arguments) throws IOException {
+        var terminal = new Terminal(
+                InputStream.nullInputStream(),
+                new PrintStream(OutputStream.nullOutputStream(), true, UTF_8),
+                new PrintStream(errors, true, UTF_8),
+                false);
+        var context = new CommandContext(new GlobalOptions(), terminal, Map.of(), Path.of("."));
+        return CommandLine.populateCommand(new RolloutOptions(), arguments).body(context, "", List.of());
+    }
+}

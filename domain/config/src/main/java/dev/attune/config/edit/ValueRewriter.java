@@ -8,9 +8,8 @@ import dev.attune.config.format.Part;
 import dev.attune.model.Bytes;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +28,7 @@ final class ValueRewriter {
     // Keys whose value the scanner cannot trace to a place in the text, as at the end of a long chain of YAML merges.
     private final Map<DocumentKey, String> untraced = new LinkedHashMap<>();
     // An alias may take the new value of a key that had the same old value.
-    private final Map<String, Set<String>> newByOld = new HashMap<>();
+    private final Map<String, Set<String>> newByOld = new LinkedHashMap<>();
     private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Replacing the values", 6);
 
     private record DocumentKey(int document, String name) {
@@ -86,7 +85,7 @@ final class ValueRewriter {
 
     private List<TextEdit> planReplacements(int document, String text) {
         List<TextEdit> planned = new ArrayList<>();
-        Map<SourceNode, NewValue> byNode = new HashMap<>();
+        Map<SourceNode, NewValue> byNode = new LinkedHashMap<>();
         KeyEditor editor = null;
         for (Map.Entry<String, String> each :
                 file.documents().get(document).keys().entrySet()) {
@@ -118,7 +117,7 @@ final class ValueRewriter {
             NewValue wanted = new NewValue(value, type);
             byNode.put(node, wanted);
             written.put(key, wanted);
-            newByOld.computeIfAbsent(old, unused -> new HashSet<>()).add(value);
+            newByOld.computeIfAbsent(old, unused -> new LinkedHashSet<>()).add(value);
         }
         return planned;
     }

@@ -75,7 +75,6 @@ public final class Backtest {
         Memory memory = Memory.start(policy.rhythm().changesPerHour(), span.fromMillis());
         Budget budget = Budget.full(20, span.fromMillis());
         Setting current = start;
-        // Creating the facts may parse a large file.
         Facts currentFacts = facts.apply(start);
         List<Change> told = new ArrayList<>();
         TreeMap<String, Integer> codes = new TreeMap<>();

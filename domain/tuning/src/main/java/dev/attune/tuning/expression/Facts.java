@@ -33,4 +33,25 @@ public interface Facts {
 
     /** When the change under comparison was made, in milliseconds of the epoch; the least long without one. */
     long changedAtMillis();
+
+    /** Returns these facts with another number for one key. */
+    default Facts with(String changedKey, double number) {
+        Facts original = this;
+        return new Facts() {
+            @Override
+            public double current(String key) {
+                return key.equals(changedKey) ? number : original.current(key);
+            }
+
+            @Override
+            public double appliedForSeconds(String key) {
+                return original.appliedForSeconds(key);
+            }
+
+            @Override
+            public long changedAtMillis() {
+                return original.changedAtMillis();
+            }
+        };
+    }
 }

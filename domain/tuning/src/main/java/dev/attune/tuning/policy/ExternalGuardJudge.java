@@ -1,5 +1,6 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.model.AttuneException;
 import dev.attune.tuning.signal.ExternalQuery;
 import dev.attune.tuning.signal.PromQlTemplate;
 import dev.attune.tuning.signal.Reading;
@@ -28,14 +29,22 @@ record ExternalGuardJudge(
 
     /** Returns the verdict of one guard, and has its query polled for a while. */
     GuardVerdict judge(GuardSpec.External spec) {
+        signals.checkLimit();
         long until = signals.nowMillis() + signals.steps().times(POLLED_STEPS);
         if (spec instanceof GuardSpec.Alert alert) return judgeAlert(alert, until);
-        GuardSpec.PromQl promQl = (GuardSpec.PromQl) spec;
-        if (promQl.query().uses("baseline") && baseline.isEmpty())
+        try {
+            return judgePromQl((GuardSpec.PromQl) spec, until);
+        } catch (AttuneException tooLong) {
+            return inconclusive(spec, String.valueOf(tooLong.getMessage()));
+        }
+    }
+
+    private GuardVerdict judgePromQl(GuardSpec.PromQl spec, long until) {
+        if (spec.query().uses("baseline") && baseline.isEmpty())
             return inconclusive(spec, "no instance keeps the old release, so $baseline is empty; use $group");
-        ExternalQuery query = fill(promQl, canary, 0);
+        ExternalQuery query = fill(spec, canary, 0);
         List<Reading> results = poll(query, until);
-        List<Reading> reference = promQl.query().uses("group") ? poll(referenceOf(promQl), until) : null;
+        List<Reading> reference = spec.query().uses("group") ? poll(referenceOf(spec), until) : null;
         Guard guard = spec.guard();
         for (Reading each : results)
             if (guard.breaks(each.value()))
@@ -48,7 +57,7 @@ record ExternalGuardJudge(
                                 + format(guard.limit()));
         String gap = findGap(query, results);
         if (!gap.isEmpty()) return inconclusive(spec, gap);
-        if (reference != null) return compare(promQl, results, reference);
+        if (reference != null) return compare(spec, results, reference);
         return verdict(
                 spec,
                 Verdict.OK,
@@ -62,10 +71,14 @@ record ExternalGuardJudge(
     GuardSampler.GroupValues sample(GuardSpec.PromQl spec) {
         long now = signals.nowMillis();
         boolean compares = spec.query().uses("group") && !baseline.isEmpty();
-        return new GuardSampler.GroupValues(
-                now,
-                signals.external().read(fill(spec, canary, 0), now).value(),
-                compares ? signals.external().read(referenceOf(spec), now).value() : Double.NaN);
+        try {
+            return new GuardSampler.GroupValues(
+                    now,
+                    signals.external().read(fill(spec, canary, 0), now).value(),
+                    compares ? signals.external().read(referenceOf(spec), now).value() : Double.NaN);
+        } catch (AttuneException tooLong) {
+            return new GuardSampler.GroupValues(now, Double.NaN, Double.NaN);
+        }
     }
 
     private GuardVerdict judgeAlert(GuardSpec.Alert spec, long untilMillis) {

@@ -42,6 +42,7 @@ public final class PolicyReader {
 
     private final Language language;
     private final Steps steps;
+    private long patternCost;
 
     /** Creates a reader for nodes with the default metric step. */
     public PolicyReader(Language language) {
@@ -59,6 +60,7 @@ public final class PolicyReader {
      * @throws PolicyException at the first mistake
      */
     public List<Policy> read(String text) {
+        patternCost = 0;
         List<Node> documents = documents(text);
         List<Policy> policies = new ArrayList<>();
         for (Node document : documents) policies.add(policy(new Fields(document)));
@@ -71,6 +73,7 @@ public final class PolicyReader {
      * @throws PolicyException at the first mistake
      */
     public List<GuardSpec> guards(String text) {
+        patternCost = 0;
         List<GuardSpec> guards = new ArrayList<>();
         for (Node document : documents(text)) {
             Fields fields = new Fields(document);
@@ -201,7 +204,7 @@ public final class PolicyReader {
             throw Fields.mistake(spec.need("windows"), "windows: " + windows + " (expected: 1..60)");
         return new Method.ByClimb(
                 ExternalGuardReader.requirePerInstance(
-                        spec.expression("maximize", language, Result.NUMBER), spec.need("maximize")),
+                        readExpression(spec, "maximize", Result.NUMBER), spec.need("maximize")),
                 cohort,
                 regret,
                 windows);
@@ -220,7 +223,7 @@ public final class PolicyReader {
         double gain = goal.text("gain", "auto").equals("auto") ? Double.NaN : goal.number("gain", 0);
         double deadBand = goal.number("deadBand", Goal.deadBand(kind));
         int share = goal.count("share", 1);
-        Expression metric = goal.expression("metric", language, Result.NUMBER);
+        Expression metric = readExpression(goal, "metric", Result.NUMBER);
         // The former name of the field.
         @Nullable Expression proxy = optional(goal, goal.has("deputy") ? "deputy" : "proxy", Result.NUMBER);
         @Nullable Expression throughput = optional(goal, "throughput", Result.NUMBER);
@@ -231,7 +234,7 @@ public final class PolicyReader {
 
     private Method threshold(Fields spec) {
         Fields steps = spec.map("steps");
-        Expression when = steps.expression("when", language, Result.CONDITION);
+        Expression when = readExpression(steps, "when", Result.CONDITION);
         @Nullable Expression size = optional(steps, "size", Result.NUMBER);
         @Nullable Expression clear = optional(steps, "clear", Result.CONDITION);
         List<ThresholdController.Step> list = new ArrayList<>();
@@ -249,7 +252,7 @@ public final class PolicyReader {
                     Setting.of(to.equals("previous") ? "" : to),
                     home.number("by", 0),
                     home.duration("every", this.steps.scale(300_000)));
-            if (home.has("when")) clear = home.expression("when", language, Result.CONDITION);
+            if (home.has("when")) clear = readExpression(home, "when", Result.CONDITION);
             home.end();
         }
         ThresholdController.Return way = back;
@@ -309,7 +312,7 @@ public final class PolicyReader {
             spec = new GuardSpec.Level(
                     guard,
                     ExternalGuardReader.requirePerInstance(
-                            fields.expression("expr", language, Result.NUMBER), fields.need("expr")));
+                            readExpression(fields, "expr", Result.NUMBER), fields.need("expr")));
         } else if (fields.has("promql") || fields.has("alert")) {
             spec = ExternalGuardReader.read(fields, guard);
         } else if (fields.has("http")) {
@@ -333,8 +336,20 @@ public final class PolicyReader {
         return spec;
     }
 
-    private static Selector selector(Node node) {
-        return Fields.checked(node, () -> Selector.parse(Fields.text(node)));
+    private Selector selector(Node node) {
+        Selector selector = Fields.checked(node, () -> Selector.parse(Fields.text(node)));
+        countPatterns(node, selector);
+        return selector;
+    }
+
+    private Expression readExpression(Fields fields, String name, Result result) {
+        Expression expression = fields.expression(name, language, result);
+        for (Selector each : expression.selectors()) countPatterns(fields.need(name), each);
+        return expression;
+    }
+
+    private void countPatterns(Node node, Selector selector) {
+        patternCost = Fields.checked(node, () -> selector.addCompileCost(patternCost));
     }
 
     private static RolloutPolicy rollout(Metadata metadata, Fields spec) {
@@ -364,6 +379,6 @@ public final class PolicyReader {
     }
 
     private @Nullable Expression optional(Fields fields, String name, Result result) {
-        return fields.has(name) ? fields.expression(name, language, result) : null;
+        return fields.has(name) ? readExpression(fields, name, result) : null;
     }
 }

@@ -175,4 +175,9 @@ final class DistributionSeries extends Series {
         fine.keepNewest(Steps.SKETCH_STEPS / 4);
         minutes.keepNewest(Steps.MINUTES / 24);
     }
+
+    @Override
+    int retainedSteps() {
+        return Steps.SKETCH_STEPS;
+    }
 }

@@ -24,4 +24,8 @@ public record ExternalQuery(Source source, String text, long atMillis, String pr
     public static ExternalQuery alert(String name) {
         return new ExternalQuery(Source.ALERTMANAGER, name, 0, "");
     }
+
+    long length() {
+        return (long) text.length() + presence.length();
+    }
 }

@@ -14,6 +14,7 @@ public final class ExternalResults {
     /** The maximum number of queries that are polled for one application. */
     public static final int QUERIES_MAX = 32;
 
+    private static final int TOTAL_LENGTH_MAX = 2 << 20;
     private static final int RESULTS_MAX = 400;
     private static final int VALID_STEPS = 3;
     private static final long VALID_MILLIS_MIN = 15_000;
@@ -34,9 +35,15 @@ public final class ExternalResults {
 
     /** Has a query polled until the given time, unless the application has too many queries. */
     public void register(ExternalQuery query, long untilMillis) {
-        if (histories.size() >= QUERIES_MAX && !histories.containsKey(query)) return;
+        if (!histories.containsKey(query)
+                && (histories.size() >= QUERIES_MAX || totalLength() + query.length() > TOTAL_LENGTH_MAX)) return;
         History history = histories.computeIfAbsent(query, absent -> new History());
         history.polledUntilMillis = Math.max(history.polledUntilMillis, untilMillis);
+    }
+
+    /** Returns the number of characters in the registered queries. */
+    long totalLength() {
+        return histories.keySet().stream().mapToLong(ExternalQuery::length).sum();
     }
 
     /** Returns the queries to poll, and forgets the expired ones. */
@@ -57,7 +64,11 @@ public final class ExternalResults {
     public Reading read(ExternalQuery query, long atMillis) {
         History history = histories.get(query);
         if (history == null)
-            return Reading.missing("the application has more than " + QUERIES_MAX + " PromQL queries and alerts", 0, 0);
+            return Reading.missing(
+                    "the application has more than " + QUERIES_MAX + " PromQL queries and alerts, or they exceed "
+                            + TOTAL_LENGTH_MAX + " characters",
+                    0,
+                    0);
         long oldest = atMillis - Math.max(VALID_MILLIS_MIN, steps.times(VALID_STEPS));
         for (Result result : history.newestFirst)
             if (result.atMillis <= atMillis && result.atMillis >= oldest) return result.reading;

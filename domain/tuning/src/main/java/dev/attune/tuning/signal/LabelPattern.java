@@ -1,6 +1,7 @@
 package dev.attune.tuning.signal;
 
 import com.google.re2j.Pattern;
+import dev.attune.model.text.RegexSize;
 import java.lang.ref.SoftReference;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +11,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LabelPattern {
     private final String text;
+    private final long size;
     private volatile SoftReference<Pattern> compiled;
 
     /** Fails with {@code PatternSyntaxException} if the text is invalid. */
     LabelPattern(String text) {
         this.text = text;
+        this.size = RegexSize.estimate(text);
         this.compiled = new SoftReference<>(Pattern.compile(text));
+    }
+
+    long estimateCompileCost() {
+        return RegexSize.estimateCompileCost(text);
+    }
+
+    /** Returns the most steps that a match against the value can take. */
+    long estimateMatchCost(String value) {
+        return size * (value.length() + 1);
     }
 
     boolean matches(String value) {

@@ -1,5 +1,7 @@
 package dev.attune.tuning.signal;
 
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Names;
 import java.util.Collection;
 import java.util.Map;
@@ -12,6 +14,8 @@ import java.util.stream.Collectors;
 public record PromQlTemplate(String text) {
     /** The maximum length of a query before its placeholders are filled. */
     public static final int LENGTH_MAX = 2_000;
+
+    private static final int FILLED_LENGTH_MAX = 512 << 10;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$(canary|baseline|group|instances|env|app)\\b");
     private static final String STRING = "\"[^\"]*+\"|'[^']*+'|`[^`]*+`";
@@ -87,8 +91,23 @@ public record PromQlTemplate(String text) {
                 : "count(" + selectors + ")";
     }
 
-    /** Replaces the placeholders that have an entry, and keeps the others. */
+    /** Returns the length that {@link #fill} would produce, or fails with {@code TOO_LARGE} if that is above the limit. */
+    public static long measureFilled(String query, Map<String, String> values) {
+        long length = query.length();
+        for (Matcher found = PLACEHOLDER.matcher(query); found.find(); )
+            length += values.getOrDefault(found.group(1), found.group()).length()
+                    - found.group().length();
+        if (length > FILLED_LENGTH_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "promql: " + length + " characters with its placeholders filled (expected: <= " + FILLED_LENGTH_MAX
+                            + ")");
+        return length;
+    }
+
+    /** Replaces the placeholders that have an entry, and keeps the others. Fails as {@link #measureFilled} does. */
     public static String fill(String query, Map<String, String> values) {
+        measureFilled(query, values);
         return PLACEHOLDER
                 .matcher(query)
                 .replaceAll(found -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group())));

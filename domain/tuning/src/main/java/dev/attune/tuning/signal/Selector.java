@@ -20,7 +20,9 @@ public record Selector(String metric, List<Matcher> matchers) {
     /** The largest {@linkplain RegexSize size} of a regular expression. */
     public static final int PATTERN_SIZE_MAX = 5_000;
 
+    private static final int COMPILE_COST_MAX = 200_000;
     private static final int MATCHERS_MAX = 16;
+    private static final int COMPARISON_COST = 10;
 
     public Selector {
         matchers = List.copyOf(matchers);
@@ -103,8 +105,36 @@ public record Selector(String metric, List<Matcher> matchers) {
 
     /** Whether some cohort of instances may be meant: what must be kept for this selector. */
     boolean mayAccept(SeriesId series) {
+        if (matchers.stream().noneMatch(each -> each.label().equals("cohort")))
+            return accepts(series, ComparisonSide.OTHER);
         for (ComparisonSide cohort : ComparisonSide.values()) if (accepts(series, cohort)) return true;
         return false;
+    }
+
+    /** Returns the most steps that matching the labels of the series can take. */
+    long estimateMatchCost(SeriesId series) {
+        long cost = 0;
+        for (Matcher each : matchers) {
+            String value = each.label().equals("instance")
+                    ? series.instance()
+                    : series.labels().getOrDefault(each.label(), "");
+            cost += COMPARISON_COST + each.pattern().estimateMatchCost(value);
+        }
+        return cost;
+    }
+
+    /**
+     * Adds the cost of compiling this selector's regular expressions to that of the earlier selectors of a file.
+     *
+     * @throws IllegalArgumentException if the sum is above the limit
+     */
+    public long addCompileCost(long earlier) {
+        long cost = earlier;
+        for (Matcher each : matchers) cost += each.pattern().estimateCompileCost();
+        if (cost > COMPILE_COST_MAX)
+            throw new IllegalArgumentException("patterns: more than " + COMPILE_COST_MAX
+                    + " elements in total (expected: fewer repetitions and Unicode classes)");
+        return cost;
     }
 
     @Override
@@ -155,6 +185,10 @@ public record Selector(String metric, List<Matcher> matchers) {
             int valueAt = at;
             String value = quoted();
             boolean pattern = operator == Operator.MATCHES || operator == Operator.MATCHES_NOT;
+            if (pattern && RegexSize.compilesEndlessly(value))
+                throw new SyntaxException(
+                        valueAt,
+                        "pattern: (?i) with a character or range in U+1C80..U+1C88 (expected: a narrower range, or no (?i))");
             if (pattern && RegexSize.estimate(value) > PATTERN_SIZE_MAX)
                 throw new SyntaxException(
                         valueAt,

@@ -134,6 +134,15 @@ abstract class Series {
         return Math.min(1.0, observed * fills / count);
     }
 
+    /** Returns how many steps are retained at full resolution. */
+    int retainedSteps() {
+        return Steps.FINE_STEPS;
+    }
+
+    final long oldestRetainedStep() {
+        return lastStep == Long.MIN_VALUE ? lastStep : lastStep - retainedSteps() + 1;
+    }
+
     /** Estimates the memory of the recorded values. */
     abstract long bytes();
 

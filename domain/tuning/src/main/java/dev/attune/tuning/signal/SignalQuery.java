@@ -105,10 +105,9 @@ public final class SignalQuery {
         return nowMillis;
     }
 
-    /** Events, or observations, per second. */
+    /** Events, or observations, per second, in the part of the window that is still retained. */
     public Reading rate(Selector selector, long windowMillis) {
-        double seconds = steps.count(windowMillis) * (steps.millis() / 1000.0);
-        return read(selector, eventWindow(selector, windowMillis), window -> window.total() / seconds);
+        return read(selector, eventWindow(selector, windowMillis), Window::rate);
     }
 
     /** Events, or observations, in the window. */
@@ -365,7 +364,10 @@ public final class SignalQuery {
                 .toList();
         Selector anything = new Selector(selector.metric(), who);
         return fleet.cohorts().keySet().stream()
-                .filter(id -> anything.accepts(SeriesId.of(selector.metric(), id), fleet.cohort(id)))
+                .filter(id -> {
+                    if (!who.isEmpty()) checkLimit();
+                    return anything.accepts(SeriesId.of(selector.metric(), id), fleet.cohort(id));
+                })
                 .toList();
     }
 
@@ -420,6 +422,17 @@ public final class SignalQuery {
             for (Series series : used)
                 for (long step = first; step <= last; step++) total += zeroIfNone(series.value(step));
             return total;
+        }
+
+        double rate() {
+            long count = last - first + 1;
+            double total = 0;
+            for (Series series : used) {
+                long from = Math.max(first, series.oldestRetainedStep());
+                double scale = (double) count / Math.max(1, last - from + 1);
+                for (long step = from; step <= last; step++) total += scale * zeroIfNone(series.value(step));
+            }
+            return total / (count * (steps.millis() / 1000.0));
         }
 
         /** A level's mean, or the increase. */

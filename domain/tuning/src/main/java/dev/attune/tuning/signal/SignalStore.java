@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignalStore {
     private static final long FUTURE_MILLIS_MAX = 120_000;
     private static final long AGE_MILLIS_MAX = 600_000;
+    private static final int MATCH_COST_MAX = 20_000;
     private static final long DISCOVERY_MILLIS = 3_600_000;
     /** A series that nothing was heard of for this long makes room. */
     private static final long FORGET_MILLIS = 14L * 24 * 3_600_000;
@@ -37,7 +39,7 @@ public final class SignalStore {
     private final EnumMap<SampleOutcome, Long> admissions = new EnumMap<>(SampleOutcome.class);
     private final ReportingPeriods reporting;
     private final ExternalResults external;
-    private List<Selector> wanted = List.of();
+    private Map<String, List<Selector>> wanted = Map.of();
     private List<Plausible> plausible = List.of();
     private int keptCount;
     // The times of the last scans of a full store. All samples of a request have the same time, so they share one scan.
@@ -110,10 +112,12 @@ public final class SignalStore {
 
     /** Sets what policies, guards and tiles ask for; series that no longer are asked for are let go. */
     public void want(List<Selector> selectors, List<Plausible> ranges) {
-        wanted = List.copyOf(selectors);
+        Map<String, List<Selector>> before = wanted;
+        wanted = selectors.stream().collect(Collectors.groupingBy(Selector::metric, TreeMap::new, Collectors.toList()));
         plausible = List.copyOf(ranges);
-        for (NavigableMap<SeriesId, Series> byId : kept.values()) {
-            for (Iterator<SeriesId> ids = byId.keySet().iterator(); ids.hasNext(); ) {
+        for (Map.Entry<String, NavigableMap<SeriesId, Series>> metric : kept.entrySet()) {
+            if (Objects.equals(before.get(metric.getKey()), wanted.get(metric.getKey()))) continue;
+            for (Iterator<SeriesId> ids = metric.getValue().keySet().iterator(); ids.hasNext(); ) {
                 SeriesId id = ids.next();
                 if (wants(id)) continue;
                 reporting.interrupt(id.instance());
@@ -158,6 +162,7 @@ public final class SignalStore {
                 .tailMap(SeriesId.of(selector.metric(), instance), true)
                 .keySet()) {
             if (!id.metric().equals(selector.metric()) || !id.instance().equals(instance)) break;
+            checkLimit();
             if (selector.mayAccept(id)) return false;
         }
         return true;
@@ -173,9 +178,9 @@ public final class SignalStore {
             if (!isFinite(sample)) return SampleOutcome.NOT_FINITE;
             if (!isPlausible(sample)) return SampleOutcome.IMPLAUSIBLE;
         }
-        if (!wants(id)) return discover(sample, nowMillis);
-        if (steps.at(sample.atMillis()) < steps.at(nowMillis) - limits.lateStepsMax()) return SampleOutcome.LATE;
         Series series = find(id);
+        if (series == null && !wants(id)) return discover(sample, nowMillis);
+        if (steps.at(sample.atMillis()) < steps.at(nowMillis) - limits.lateStepsMax()) return SampleOutcome.LATE;
         if (series == null) {
             if (sample.endsSeries()) return SampleOutcome.DUPLICATE;
             if (keptCount >= limits.seriesMax() && !forgetOne(nowMillis)) return SampleOutcome.SERIES_BUDGET;
@@ -241,6 +246,14 @@ public final class SignalStore {
 
     /** Returns the series of a selector on the given instances, or on all if none are given. */
     List<Series> selectConnected(Selector selector, ConnectedInstances fleet) {
+        NavigableMap<SeriesId, Series> byId = kept.get(selector.metric());
+        if (byId != null && fleet.size() == 1) {
+            // Guards read each instance alone, and must not scan the series of all others each time.
+            String instance = fleet.cohorts().firstKey();
+            var own = byId.subMap(
+                    SeriesId.of(selector.metric(), instance), SeriesId.of(selector.metric(), instance + '\0'));
+            return match(own.values().stream(), selector, fleet).toList();
+        }
         return stream(selector, fleet, each -> fleet.size() == 0 || fleet.contains(each.id.instance()))
                 .toList();
     }
@@ -249,7 +262,12 @@ public final class SignalStore {
     Stream<Series> stream(Selector selector, ConnectedInstances fleet, Predicate<Series> candidate) {
         NavigableMap<SeriesId, Series> byId = kept.get(selector.metric());
         if (byId == null) return Stream.empty();
-        return byId.values().stream().filter(candidate).filter(each -> {
+        return match(byId.values().stream().filter(candidate), selector, fleet);
+    }
+
+    private Stream<Series> match(Stream<Series> candidates, Selector selector, ConnectedInstances fleet) {
+        checkLimit();
+        return candidates.filter(each -> {
             if (!selector.matchers().isEmpty()) checkLimit();
             return selector.accepts(each.id, fleet.cohort(each.id.instance()));
         });
@@ -322,7 +340,7 @@ public final class SignalStore {
     public void measure(long nowMillis) {
         reporting.expire(steps.at(nowMillis));
         discovered.values().removeIf(each -> each.atMillis() < nowMillis - DISCOVERY_MILLIS);
-        bytes = 0;
+        bytes = external.totalLength();
         for (SeriesId each : discovered.keySet()) bytes += each.bytes();
         for (Series each : allKept()) bytes += each.id.bytes() + each.bytes();
     }
@@ -362,8 +380,13 @@ public final class SignalStore {
         return byId == null ? null : byId.get(id);
     }
 
+    /** Runs for every sample that is not stored. A series that is too expensive to match counts as wanted; queries still match exactly. */
     private boolean wants(SeriesId id) {
-        for (Selector selector : wanted) if (selector.mayAccept(id)) return true;
+        long cost = 0;
+        for (Selector selector : wanted.getOrDefault(id.metric(), List.of())) {
+            cost += selector.estimateMatchCost(id);
+            if (cost > MATCH_COST_MAX || selector.mayAccept(id)) return true;
+        }
         return false;
     }
 

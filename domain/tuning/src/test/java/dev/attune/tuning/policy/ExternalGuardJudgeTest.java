@@ -14,6 +14,7 @@ import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.verdict.GuardVerdict;
 import dev.attune.tuning.verdict.Verdict;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -103,5 +104,13 @@ class ExternalGuardJudgeTest {
             assertThat(id.replace('.', 'x').matches(pattern)).isEqualTo(!id.contains("."));
         }
         assertThat("").doesNotMatch(PromQlTemplate.matchAny(List.of()));
+    }
+
+    @Test
+    void placeholdersTimesInstances_areLimited() {
+        String fields = "promql: 'up{pod=~\"" + "$baseline|".repeat(100) + "\"}', limit: 1";
+        GuardVerdict verdict = judge(fields, Collections.nCopies(1_000, "orders-1"), query -> 0);
+        assertThat(verdict.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(verdict.reason()).contains("placeholders filled");
     }
 }

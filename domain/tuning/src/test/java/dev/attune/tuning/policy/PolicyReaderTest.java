@@ -289,4 +289,15 @@ class PolicyReaderTest {
                 "%TAG ! " + text + "\n---\n[" + "!a x, !a [], ".repeat(15) + "]"))
             assertThatThrownBy(() -> PolicyReader.documents(file)).hasMessageContaining("aliases and tags expanded");
     }
+
+    @Test
+    void expensivePatterns_areLimitedPerFile() {
+        PolicyReader shared = new PolicyReader(new Language());
+        for (String pattern : List.of(".{0,999}.{0,999}", "\\\\pL".repeat(8))) {
+            String guard = "- {name: g, expr: 'last(m{a=~\"" + pattern + "\"})'}\n";
+            assertThatThrownBy(() -> shared.guards("guards:\n" + guard.repeat(60)))
+                    .hasMessageContaining("200000 elements in total");
+            assertThat(shared.guards("guards:\n" + guard)).hasSize(1);
+        }
+    }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.attune.model.text.RegexSize;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -39,5 +40,16 @@ final class RegexSizeTest {
     void selectorWithNestedRepetitions_isRefused() {
         assertThatThrownBy(() -> Selector.parse("m{uri=~\"((a{1000}){1000}){100}\"}"))
                 .hasMessageContaining("too many repetitions");
+    }
+
+    @Test
+    void patternThatWouldCompileForever_isRefused() {
+        for (String each : List.of("(?i)\\x{1c80}", "(?si:[\\x80-\\x{00ffff}])", "(?i)[a-订]")) {
+            assertThat(RegexSize.estimate(each)).as(each).isEqualTo(Integer.MAX_VALUE);
+            assertThatThrownBy(() -> Selector.parse("m{a=~'" + each.replace("\\", "\\\\") + "'}"))
+                    .hasMessageContaining("U+1C80");
+        }
+        assertThat(List.of("[a-订]", "(?i)order-订", "(?i)[a-z\\x{4e00}-\\x{9fa5}]\\pL"))
+                .noneMatch(RegexSize::compilesEndlessly);
     }
 }

@@ -370,6 +370,33 @@ class SignalStoreTest {
         assertThat(sorted).containsExactly(plain, labelled);
     }
 
+    @Test
+    void rateOverMoreThanTheRetention_isNotTooLow() {
+        for (int i = 0; i < 1_800; i++) total("a", i, 10.0 * i);
+        assertThat(query(1_800)
+                        .rate(Selector.of("requests_total"), 1_700 * STEP)
+                        .value())
+                .isEqualTo(1, within(1e-9));
+    }
+
+    @Test
+    void expensivePattern_isMatchedOnlyByQueries() {
+        Selector expensive = Selector.parse("heap{uri=~'(.*){200}x'}");
+        Sample sample = new Sample.Gauge(SeriesId.of("heap", "a", Map.of("uri", "a".repeat(100))), NOW, 1);
+        store.want(List.of(Selector.parse("heap{uri=~'.*x'}")), List.of());
+        assertThat(offer(sample, NOW)).isEqualTo(SampleOutcome.DISCOVERED);
+        store.want(List.of(expensive), List.of());
+        assertThat(offer(sample, NOW)).isEqualTo(SampleOutcome.KEPT);
+        assertThat(query(1).count(expensive).value()).isZero();
+    }
+
+    @Test
+    void longExternalQueries_areLimitedAndCounted() {
+        for (int i = 0; i < 8; i++) store.external().register(ExternalQuery.promQl("x".repeat(499_999) + i), NOW);
+        store.measure(NOW);
+        assertThat(store.bytes()).isEqualTo(2_000_000);
+    }
+
     private void gauge(String instance, int step, double value) {
         offer(new Sample.Gauge(SeriesId.of("heap", instance), at(step), value), at(step));
     }

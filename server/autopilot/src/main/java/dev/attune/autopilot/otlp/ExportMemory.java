@@ -4,13 +4,14 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.util.Map;
 
 /**
- * Limits the memory for one decoded export. The size of the body does not limit it: an empty data point takes two bytes, and every
+ * Reserves and limits the memory for one decoded export. The size of the body does not limit it: an empty data point takes two bytes, and every
  * measurement repeats its name and labels. Not thread-safe.
  */
 final class ExportMemory {
@@ -20,12 +21,16 @@ final class ExportMemory {
     private static final int LABEL_BYTES = 40;
     // A follower copies the text when it forwards a measurement.
     private static final int CHARACTER_BYTES = 3;
+    private static final int STEP_BYTES = 8 << 10;
     private static final int DEPTH_MAX = 100;
 
     private final long limit;
+    private final Reservation held;
     private long used;
+    private long measurementBytes;
 
-    ExportMemory(long limit) {
+    ExportMemory(long limit, Reservation held) {
+        this.held = held;
         this.limit = limit;
     }
 
@@ -69,15 +74,24 @@ final class ExportMemory {
         long characters = name.length();
         for (Map.Entry<String, String> each : labels.entrySet())
             characters += each.getKey().length() + each.getValue().length();
-        count(MEASUREMENT_BYTES + (long) LABEL_BYTES * labels.size() + CHARACTER_BYTES * characters);
+        long bytes = MEASUREMENT_BYTES + (long) LABEL_BYTES * labels.size() + CHARACTER_BYTES * characters;
+        measurementBytes += bytes;
+        count(bytes);
     }
 
-    private void count(long bytes) {
+    /** Releases the memory of the protobuf message, and keeps that of the measurements and log lines. */
+    void retainOnly(Received received) {
+        held.resize(Math.max(measurementBytes, received.bytes()));
+    }
+
+    /** Fails with {@code TOO_LARGE} above the limit, and with {@code OVERLOADED} if other exports fill the share. */
+    void count(long bytes) {
         used += bytes;
         if (used > limit)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
                     "body: takes more than " + limit
                             + " bytes when decoded, this node's limit for one export (derived from ATTUNE_HEAP). Send smaller batches.");
+        if (used > held.bytes()) held.require(used + STEP_BYTES);
     }
 }

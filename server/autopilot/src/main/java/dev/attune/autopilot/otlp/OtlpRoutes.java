@@ -18,6 +18,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -47,7 +48,7 @@ public final class OtlpRoutes implements Routes {
     // A decoded message and the measurements made of it take several times its size.
     private static final int PARSING_DIVISOR = 6;
     private static final int LARGE_BYTES = 256 << 10;
-    private static final int SMALL_DECODED_BYTES = 4 << 20;
+    private static final long SMALL_DECODED_BYTES = 4 << 20;
 
     private final SignalService signals;
     private final MemoryBudget memory;
@@ -119,24 +120,29 @@ public final class OtlpRoutes implements Routes {
                     "body: more than " + bytesMax
                             + " bytes, this node's limit for one export (derived from ATTUNE_HEAP)");
         long room = Math.min(bytesMax, (long) request.body().size() * (encoding.isEmpty() ? 1 : INFLATION_GUESS));
-        BiFunction<byte[], ExportMemory, Received> decode =
-                (plain, limit) -> reader.read(parse(plain, json, into, limit), senders, limit);
+        Reservation held = memory.exports().reservation();
+        BiFunction<byte[], Long, Received> decode = (plain, limit) -> {
+            ExportMemory decoded = new ExportMemory(limit, held);
+            Received received = reader.read(parse(plain, json, into, decoded), senders, decoded);
+            decoded.retainOnly(received);
+            return received;
+        };
         return signals.reading(request.principal(), room, () -> {
                     byte[] plain = GzipDecoder.plain(request.body(), encoding, bytesMax);
                     try {
                         if (plain.length < LARGE_BYTES)
-                            return CompletableFuture.completedFuture(
-                                    decode.apply(plain, new ExportMemory(SMALL_DECODED_BYTES)));
+                            return CompletableFuture.completedFuture(decode.apply(plain, SMALL_DECODED_BYTES));
                     } catch (AttuneException e) {
                         // A small body that expands is large work too.
                         if (e.code() != ErrorCode.TOO_LARGE) throw e;
+                        held.resize(0);
                     }
                     if (LargeWork.isBacklogged()) throw LargeWork.refusal();
                     // Decompressed again, so that only the body waits in the queue.
                     return CompletableFuture.supplyAsync(
                             () -> decode.apply(
                                     GzipDecoder.plain(request.body(), encoding, bytesMax),
-                                    new ExportMemory(2 * memory.parsing().limit())),
+                                    2 * memory.parsing().limit()),
                             LargeWork::execute);
                 })
                 .thenCompose(reading -> reading)
@@ -148,7 +154,8 @@ public final class OtlpRoutes implements Routes {
                                 Refusals refusals = refusals(received, taken);
                                 return json ? json(refusals, answer) : protobuf(refusals, answer);
                             });
-                });
+                })
+                .whenComplete((reply, failure) -> held.close());
     }
 
     private static boolean isJson(Request request) {
@@ -161,6 +168,8 @@ public final class OtlpRoutes implements Routes {
     }
 
     private static Message parse(byte[] plain, boolean json, Message.Builder into, ExportMemory memory) {
+        // The strings of the message.
+        memory.count(plain.length);
         try {
             if (!json) {
                 memory.countProtobuf(plain, into.getDescriptorForType());

@@ -3,10 +3,13 @@ package dev.attune.autopilot.prometheus;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.tuning.signal.ExternalQuery;
+import dev.attune.tuning.signal.PromQlTemplate;
 import dev.attune.tuning.signal.Reading;
 import java.time.Clock;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,12 +18,15 @@ import java.util.concurrent.Executor;
 /** Runs each registered external query once per metric step and records the result. Runs on the leader. */
 public final class ExternalQueryPoller {
     private static final int IN_FLIGHT_MAX = 256;
+    // The filled query, its URL encoding, and the buffers of the request.
+    private static final int CHARACTER_BYTES = 4;
 
     private final LeaderSignalStore signals;
     private final PrometheusClient prometheus;
     private final AlertService alerts;
     private final Executor workers;
     private final Clock clock;
+    private final MemoryShare memory;
     private final Set<Poll> inFlight = ConcurrentHashMap.newKeySet();
     private final Set<Poll> startedInStep = new HashSet<>();
     private long step = Long.MIN_VALUE;
@@ -30,7 +36,9 @@ public final class ExternalQueryPoller {
             PrometheusClient prometheus,
             AlertService alerts,
             Executor workers,
-            Clock clock) {
+            Clock clock,
+            MemoryShare memory) {
+        this.memory = memory;
         this.signals = signals;
         this.prometheus = prometheus;
         this.alerts = alerts;
@@ -75,6 +83,13 @@ public final class ExternalQueryPoller {
         if (poll.query.source() == ExternalQuery.Source.ALERTMANAGER)
             return new AlertReader(alerts, prometheus).read(poll.scope, poll.query.text());
         Set<String> instances = signals.fleet(poll.scope).cohorts().keySet();
+        Map<String, String> values = Map.of("instances", PromQlTemplate.matchAny(instances));
+        long length = PromQlTemplate.measureFilled(poll.query.text(), values)
+                + PromQlTemplate.measureFilled(poll.query.presence(), values);
+        return memory.during(CHARACTER_BYTES * length, () -> queryPrometheus(poll, instances));
+    }
+
+    private CompletableFuture<Reading> queryPrometheus(Poll poll, Set<String> instances) {
         CompletableFuture<Reading> result =
                 prometheus.query(poll.scope, poll.query, instances).thenApply(PrometheusResponse::reading);
         if (poll.query.presence().isEmpty()) return result;

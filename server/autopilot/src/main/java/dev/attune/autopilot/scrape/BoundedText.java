@@ -59,7 +59,7 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
                 return;
             }
             if (!reserve.test((long) received.size() + part.remaining())) {
-                text.completeExceptionally(new IOException("body: the memory for responses is full"));
+                text.completeExceptionally(new IOException("body: the memory for scrapes is full"));
                 return;
             }
             byte[] bytes = new byte[part.remaining()];

@@ -1,13 +1,12 @@
 package dev.attune.autopilot.scrape;
 
-import dev.attune.http.memory.MemoryShare;
-import dev.attune.http.memory.Reservation;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the pages on which instances show their metrics, in bounded time and memory. Callable from any thread. */
@@ -17,46 +16,30 @@ final class MetricsPages {
             "application/openmetrics-text;version=1.0.0;q=0.9,text/plain;version=0.0.4;q=0.8";
 
     private final Duration timeout;
-    private final MemoryShare memory;
+
     // Made when there is a target: it loads all of TLS, which most nodes would carry for nothing.
     private @Nullable HttpClient http;
 
     /** @param timeout for a whole page, from connecting to its last byte */
     MetricsPages(Duration timeout) {
-        this(timeout, Math.max(BYTES_MAX, Runtime.getRuntime().maxMemory() / 16));
-    }
 
-    /** @param totalBytesMax the limit for all responses that are being received or parsed */
-    MetricsPages(Duration timeout, long totalBytesMax) {
-        this.memory = new MemoryShare("scrapes", () -> totalBytesMax);
         this.timeout = timeout;
     }
 
-    /** Fails unless the page is there, whole and in time. */
-    CompletableFuture<String> fetch(URI address) {
+    /** Fails unless the page is there, whole and in time. {@code reserve} returns whether there is memory for a body of that size. */
+    CompletableFuture<String> fetch(URI address, LongPredicate reserve) {
         HttpRequest request = HttpRequest.newBuilder(address)
                 .timeout(timeout)
                 .header("Accept", ACCEPT)
                 .build();
         HttpClient client = http();
         long asked = System.nanoTime();
-        Reservation held = memory.reservation();
-        CompletableFuture<String> page = new CompletableFuture<>();
-        client.sendAsync(
+        return client.sendAsync(
                         request,
-                        head -> new BoundedText(
-                                BYTES_MAX, timeout.minusNanos(System.nanoTime() - asked), held::tryResize))
+                        head -> new BoundedText(BYTES_MAX, timeout.minusNanos(System.nanoTime() - asked), reserve))
                 .thenCompose(answer -> answer.statusCode() == 200
                         ? CompletableFuture.completedFuture(answer.body())
-                        : CompletableFuture.failedFuture(new IOException("status " + answer.statusCode())))
-                .whenComplete((body, failure) -> {
-                    // The caller parses the response during the completion.
-                    try (held) {
-                        if (failure == null) page.complete(body);
-                        else page.completeExceptionally(failure);
-                    }
-                });
-        return page;
+                        : CompletableFuture.failedFuture(new IOException("status " + answer.statusCode())));
     }
 
     private synchronized HttpClient http() {

@@ -4,6 +4,8 @@ import dev.attune.autopilot.signals.IngestResult;
 import dev.attune.autopilot.signals.SignalBatch;
 import dev.attune.autopilot.signals.SignalNode;
 import dev.attune.autopilot.signals.SignalOrigin;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.signal.Measurement;
 import java.net.URI;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +38,7 @@ public final class Scraper {
     private final BooleanSupplier leading;
     private final Duration interval;
     private final MetricsPages pages;
+    private final MemoryShare memory;
     private final Set<ScrapeTarget> underWay = ConcurrentHashMap.newKeySet();
     private final Map<ScrapeTarget, Long> dueNanos = new HashMap<>();
 
@@ -42,10 +46,11 @@ public final class Scraper {
      * @param signals knows the targets, and takes what they answer
      * @param interval between two visits of a target; at least 500 ms
      */
-    public Scraper(SignalNode signals, BooleanSupplier leading, Duration interval) {
+    public Scraper(SignalNode signals, BooleanSupplier leading, Duration interval, MemoryShare memory) {
         if (interval.compareTo(Duration.ofMillis(500)) < 0 || interval.compareTo(Duration.ofMinutes(5)) > 0)
             throw new IllegalArgumentException("interval: " + interval + " (expected: 500 ms..5 min)");
         this.signals = signals;
+        this.memory = memory;
         this.leading = leading;
         this.interval = interval;
         this.pages = new MetricsPages(Duration.ofMillis(Math.min(5_000, interval.toMillis() * 4 / 5)));
@@ -90,19 +95,26 @@ public final class Scraper {
     }
 
     private void visit(ScrapeTarget target) {
-        pages.fetch(target.address()).whenComplete((page, failure) -> {
-            underWay.remove(target);
-            try {
-                take(target, page, failure);
-            } catch (RuntimeException e) {
-                // What one target says must not end the visits of the others.
-                LOG.debug("event=scrape-lost target={}", target.address(), e);
-            }
-        });
+        Reservation held = memory.reservation();
+        pages.fetch(target.address(), bytes -> reserve(held, bytes))
+                .handle((page, failure) -> take(target, page, failure, held))
+                .thenCompose(stored -> stored)
+                .whenComplete((stored, lost) -> {
+                    held.close();
+                    underWay.remove(target);
+                    if (lost != null) LOG.debug("event=scrape-lost target={}", target.address(), lost);
+                });
+    }
+
+    private boolean reserve(Reservation held, long bytes) {
+        if (held.tryResize(bytes)) return true;
+        memory.countRefusal();
+        return false;
     }
 
     // One response at a time, because its measurements take many times its size.
-    private synchronized void take(ScrapeTarget target, @Nullable String page, @Nullable Throwable failure) {
+    private synchronized CompletableFuture<IngestResult> take(
+            ScrapeTarget target, @Nullable String page, @Nullable Throwable failure, Reservation held) {
         List<Measurement> measurements = new ArrayList<>();
         if (page != null)
             measurements.addAll(PrometheusText.read(page, SAMPLES_MAX).measurements());
@@ -111,9 +123,7 @@ public final class Scraper {
         SignalOrigin source =
                 new SignalOrigin(target.scope(), target.instance(), Collections.emptySortedMap(), "scrape");
         SignalBatch batch = new SignalBatch(source, measurements, List.of());
-        signals.take(List.of(batch), batch.bytes()).exceptionally(lost -> {
-            LOG.debug("event=scrape-lost target={}", target.address(), lost);
-            return IngestResult.NOTHING;
-        });
+        held.resize(batch.bytes());
+        return signals.take(List.of(batch), batch.bytes());
     }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ public final class LeaderSignalStore {
     private static final long SILENT_MILLIS = 600_000;
 
     private final Roster roster;
+    private final LongSupplier nanoTime;
     private final MemoryShare memory;
     private final Reservation held;
     private final AtomicLong bytes = new AtomicLong();
@@ -49,7 +51,8 @@ public final class LeaderSignalStore {
     private final Map<SignalScope, SortedMap<String, ComparisonSide>> compared = new ConcurrentHashMap<>();
     private final AtomicLong since = new AtomicLong(Long.MAX_VALUE);
 
-    LeaderSignalStore(Roster roster, Steps steps, MemoryShare memory) {
+    LeaderSignalStore(Roster roster, Steps steps, MemoryShare memory, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.memory = memory;
         this.held = memory.reservation();
         this.roster = roster;
@@ -117,15 +120,16 @@ public final class LeaderSignalStore {
 
     /**
      * Asks something of an application's signals as of {@code nowMillis}; an application without signals has an empty
-     * store. What is asked must not keep what it is given.
+     * store. What is asked must not keep what it is given. Fails with {@code TOO_LARGE} after the {@link QueryTimeout}.
      */
     public <T> T ask(SignalScope scope, long nowMillis, Function<View, T> question) {
         ConnectedInstances fleet = fleet(scope);
         AppSignals signals = applications.get(scope);
-        if (signals == null)
-            return question.apply(
-                    new View(new SignalStore(scope.toString(), SignalLimits.DEFAULT, steps), fleet, nowMillis));
-        return signals.ask(store -> question.apply(new View(store, fleet, nowMillis)));
+        Function<SignalStore, T> limited =
+                store -> QueryTimeout.run(store, nanoTime, () -> question.apply(new View(store, fleet, nowMillis)));
+        return signals == null
+                ? limited.apply(new SignalStore(scope.toString(), SignalLimits.DEFAULT, steps))
+                : signals.ask(limited);
     }
 
     /** The connected instances, on the sides on which {@link #compare} put them. */

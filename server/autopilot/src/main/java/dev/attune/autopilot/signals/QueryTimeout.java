@@ -7,17 +7,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Limits how long a user's query locks the metrics of an application. Its cost is the product of points, selectors and series. */
+/** Limits how long a query, guard or policy locks the metrics of an application. Its cost is the product of points, selectors and series. */
 public final class QueryTimeout {
+    /** How long a guard or policy is not evaluated after a timeout. */
+    public static final long BACKOFF_MILLIS = 60_000;
+
     private static final int SECONDS = 10;
 
     private QueryTimeout() {}
 
     /** Runs queries on the store, or fails with {@code TOO_LARGE} after the timeout. */
-    public static <T> T run(SignalStore store, Supplier<T> queries) {
-        return run(store, System::nanoTime, queries);
-    }
-
     static <T> T run(SignalStore store, LongSupplier nanoTime, Supplier<T> queries) {
         long start = nanoTime.getAsLong();
         return store.runLimited(
@@ -29,5 +28,10 @@ public final class QueryTimeout {
                                         + " seconds. Use a shorter time range, fewer points or a simpler expression.");
                 },
                 queries);
+    }
+
+    /** Returns whether an evaluation failed at a limit, and would fail again. */
+    public static boolean needsBackoff(Throwable failure) {
+        return failure instanceof AttuneException known && known.code() == ErrorCode.TOO_LARGE;
     }
 }

@@ -178,30 +178,27 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         signals.want(scope, "tile/" + text, expression.selectors(), now + TILE_MILLIS);
         boolean alone = asked.path("by").asText("").equals("instance");
         String since = since(scope);
-        return signals.ask(
-                scope,
-                now,
-                view -> QueryTimeout.run(view.store(), () -> {
-                    // People want to see what one instance says, too.
-                    Quality quality = new Quality(Quality.DEFAULT.coverageMin(), 1);
-                    SignalQuery query = new SignalQuery(view.store(), view.fleet(), quality, now);
-                    QueryResponse.Result total = evaluate(expression, query, window, points);
-                    if (!alone) return new QueryResponse(text, total, null, since);
-                    List<QueryResponse.Instance> byInstance = new ArrayList<>();
-                    long bytes = 0;
-                    for (String id : instances(view, expression)) {
-                        if (byInstance.size() * Math.max(1, points) >= EVALUATIONS_MAX) break;
-                        QueryResponse.Result result = evaluate(expression, query.onInstance(id), window, points);
-                        bytes += Json.write(result).size();
-                        if (bytes > BY_INSTANCE_BYTES_MAX)
-                            throw new AttuneException(
-                                    ErrorCode.TOO_LARGE,
-                                    "The results by instance exceed " + BY_INSTANCE_BYTES_MAX
-                                            + " bytes. Use a simpler expression.");
-                        byInstance.add(new QueryResponse.Instance(id, result));
-                    }
-                    return new QueryResponse(text, total, byInstance, since);
-                }));
+        return signals.ask(scope, now, view -> {
+            // People want to see what one instance says, too.
+            Quality quality = new Quality(Quality.DEFAULT.coverageMin(), 1);
+            SignalQuery query = new SignalQuery(view.store(), view.fleet(), quality, now);
+            QueryResponse.Result total = evaluate(expression, query, window, points);
+            if (!alone) return new QueryResponse(text, total, null, since);
+            List<QueryResponse.Instance> byInstance = new ArrayList<>();
+            long bytes = 0;
+            for (String id : instances(view, expression)) {
+                if (byInstance.size() * Math.max(1, points) >= EVALUATIONS_MAX) break;
+                QueryResponse.Result result = evaluate(expression, query.onInstance(id), window, points);
+                bytes += Json.write(result).size();
+                if (bytes > BY_INSTANCE_BYTES_MAX)
+                    throw new AttuneException(
+                            ErrorCode.TOO_LARGE,
+                            "The results by instance exceed " + BY_INSTANCE_BYTES_MAX
+                                    + " bytes. Use a simpler expression.");
+                byInstance.add(new QueryResponse.Instance(id, result));
+            }
+            return new QueryResponse(text, total, byInstance, since);
+        });
     }
 
     /** Who is connected, and who is not and sends what the expression reads. */

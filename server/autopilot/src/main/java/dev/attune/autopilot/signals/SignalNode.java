@@ -73,7 +73,7 @@ public final class SignalNode {
     public SignalNode(Dependencies dependencies) {
         this.dependencies = dependencies;
         this.signals = new LeaderSignalStore(
-                roster, dependencies.steps(), dependencies.memory().signals());
+                roster, dependencies.steps(), dependencies.memory().signals(), System::nanoTime);
         this.peers = new SignalPeers(dependencies.transport());
         this.follower = new RosterFollower(
                 dependencies.keyspace(),

@@ -38,7 +38,8 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
         if (keep.size() > KEEP_MAX || targets.size() > TARGETS_MAX || label.length() > LABEL_MAX)
             throw new IllegalArgumentException("keep, targets, label: " + keep.size() + ", " + targets.size() + ", "
                     + label.length() + " (expected: <= " + KEEP_MAX + ", " + TARGETS_MAX + ", " + LABEL_MAX + ")");
-        keep.forEach(Selector::parse);
+        long patternCost = 0;
+        for (String each : keep) patternCost = Selector.parse(each).addCompileCost(patternCost);
         targets.forEach((instance, address) -> {
             Names.require("instance", instance);
             requireAddress(address);

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.autopilot.signals.LeaderSignalStore;
+import dev.attune.autopilot.signals.QueryTimeout;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.Json;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Rollout;
@@ -33,6 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Follows the stages of one guarded rollout. One thread at a time. */
 final class StageWatch {
@@ -57,6 +61,8 @@ final class StageWatch {
     private SortedMap<SignalScope, SortedMap<String, ComparisonSide>> compared = new TreeMap<>();
     private String owner = "";
     private long rollout;
+    private long retryMillis;
+    private String timeoutReason = "";
     private int stage = -1;
     private long begunMillis;
     private long changedAtMillis = -1;
@@ -175,7 +181,7 @@ final class StageWatch {
                 new StageEvidence(List.of(), sides.canaries(), warm ? errors : List.of(), elapsed, beside);
         Change change = new Change(begunMillis, changedAtMillis);
         Disturbances others = times.over(scope, rollout);
-        StageVerdict verdict = signals.ask(scope, nowMillis, view -> {
+        StageVerdict verdict = evaluate(scope, nowMillis, () -> judge.judge(stage), view -> {
             StageAnalysis analysis =
                     new StageAnalysis(view.store(), new ConnectedInstances(cohorts), change, others, nowMillis);
             StageVerdict found = analysis.judge(judge, guards, stage, earlier);
@@ -187,6 +193,24 @@ final class StageWatch {
         if (warm || errors.isEmpty()) return verdict;
         return verdict.atLeast(
                 Verdict.INCONCLUSIVE, "errors were logged, and it is not known yet which errors are usual");
+    }
+
+    /** After a timeout the stage cannot pass, but lost canaries and new errors still fail it. */
+    private StageVerdict evaluate(
+            SignalScope scope,
+            long nowMillis,
+            Supplier<StageVerdict> withoutMetrics,
+            Function<LeaderSignalStore.View, StageVerdict> withMetrics) {
+        try {
+            if (nowMillis >= retryMillis) return signals.ask(scope, nowMillis, withMetrics);
+        } catch (AttuneException e) {
+            if (!QueryTimeout.needsBackoff(e)) throw e;
+            retryMillis = nowMillis + QueryTimeout.BACKOFF_MILLIS;
+            timeoutReason = String.valueOf(e.getMessage());
+        }
+        StageVerdict known = withoutMetrics.get();
+        return new StageVerdict(Verdict.INCONCLUSIVE, timeoutReason, List.of())
+                .atLeast(known.verdict(), known.reason());
     }
 
     private static Judgement judgement(Verdict verdict) {

@@ -89,23 +89,27 @@ public final class WarmUp implements GuardCheck {
         List<GuardSpec> specs = guards.read(text);
         long now = clock.millis();
         node.signals().want(scope, "guards/" + text.hashCode(), Guards.selectors(specs), now + KEPT_MILLIS);
+        Disturbances disturbances = times.over(scope, 0);
+        return node.signals().ask(scope, now, view -> findUnready(view, specs, disturbances));
+    }
+
+    private static ObjectNode findUnready(
+            LeaderSignalStore.View view, List<GuardSpec> specs, Disturbances disturbances) {
         ObjectNode json = Json.object();
         ArrayNode cold = json.putArray("cold");
         // Without instances nobody can be compared, and nothing can go wrong.
-        if (node.signals().fleet(scope).size() == 0) return json;
+        if (view.fleet().size() == 0) return json;
         ArrayNode unknown = json.putArray("unknown");
-        SentMetrics sent = node.signals().ask(scope, now, view -> view.store().metricNames(now));
+        SentMetrics sent = view.store().metricNames(view.nowMillis());
         for (GuardSpec each : specs) {
-            int known = each instanceof GuardSpec.Level level
-                    ? countPointsBefore(node.signals(), scope, level, times.over(scope, 0), now)
-                    : 0;
+            int known = each instanceof GuardSpec.Level level ? countPointsBefore(view, level, disturbances) : 0;
             // An expression can have values without one of its metrics, as with absent() or ratio().
             if (known >= POINTS_MIN) continue;
             GuardMetrics.findProblem(each, sent).ifPresent(problem -> unknown.addObject()
                     .put("guard", each.guard().name())
                     .put("problem", problem));
             if (!(each instanceof GuardSpec.Level)) continue;
-            Steps steps = node.signals().steps();
+            Steps steps = view.store().steps();
             long point = StageAnalysis.pointMillis(each, steps);
             long starting = known == 0 ? steps.times(StageReadings.STARTING_STEPS) : 0;
             cold.addObject()
@@ -121,30 +125,26 @@ public final class WarmUp implements GuardCheck {
      * the instances: the fewest there. Others may be young, and are left out of the comparison.
      */
     private static int countPointsBefore(
-            LeaderSignalStore signals,
-            SignalScope scope,
-            GuardSpec.Level guard,
-            Disturbances disturbances,
-            long nowMillis) {
-        long newest = signals.steps().windowEndMillis(nowMillis);
-        long pointMillis = StageAnalysis.pointMillis(guard, signals.steps());
+            LeaderSignalStore.View view, GuardSpec.Level guard, Disturbances disturbances) {
+        Steps steps = view.store().steps();
+        long nowMillis = view.nowMillis();
+        long newest = steps.windowEndMillis(nowMillis);
+        long pointMillis = StageAnalysis.pointMillis(guard, steps);
         long[] ends = StageReadings.endsBefore(newest, pointMillis, disturbances);
-        return signals.ask(scope, nowMillis, view -> {
-            List<Integer> all = new ArrayList<>();
-            SignalQuery query = new SignalQuery(view.store(), view.fleet(), new Quality(0.8, 1), nowMillis);
-            for (String instance : view.fleet().cohorts().keySet()) {
-                SignalQuery alone = query.onInstance(instance);
-                double[] points = new double[ends.length];
-                for (int k = 0; k < ends.length; k++)
-                    points[k] = guard.expression()
-                            .evaluate(alone.at(signals.steps().evaluationMillis(ends[k])), Facts.NONE)
-                            .value();
-                all.add(Points.known(StageReadings.withoutStart(points, pointMillis, signals.steps())).length);
-            }
-            if (all.isEmpty()) return 0;
-            all.sort(Comparator.reverseOrder());
-            int enough = Math.min(all.size(), Math.max(2, (all.size() + 1) / 2));
-            return all.get(enough - 1);
-        });
+        List<Integer> all = new ArrayList<>();
+        SignalQuery query = new SignalQuery(view.store(), view.fleet(), new Quality(0.8, 1), nowMillis);
+        for (String instance : view.fleet().cohorts().keySet()) {
+            SignalQuery alone = query.onInstance(instance);
+            double[] points = new double[ends.length];
+            for (int k = 0; k < ends.length; k++)
+                points[k] = guard.expression()
+                        .evaluate(alone.at(steps.evaluationMillis(ends[k])), Facts.NONE)
+                        .value();
+            all.add(Points.known(StageReadings.withoutStart(points, pointMillis, steps)).length);
+        }
+        if (all.isEmpty()) return 0;
+        all.sort(Comparator.reverseOrder());
+        int enough = Math.min(all.size(), Math.max(2, (all.size() + 1) / 2));
+        return all.get(enough - 1);
     }
 }

@@ -9,6 +9,8 @@ import dev.attune.access.Grant;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.access.Verb;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.signal.Measurement;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +41,7 @@ final class OtlpMetricsTest {
                 + "\"scopeMetrics\":[{\"metrics\":[" + metrics + "]}]}]}";
         ExportMetricsServiceRequest.Builder request = ExportMetricsServiceRequest.newBuilder();
         OtlpJson.read(json.getBytes(StandardCharsets.UTF_8), request);
-        return OtlpMetrics.read(request.build(), SENDERS, new ExportMemory(1 << 20));
+        return OtlpMetrics.read(request.build(), SENDERS, createMemory(1 << 20));
     }
 
     private static Measurement one(String metrics) {
@@ -164,13 +166,30 @@ final class OtlpMetricsTest {
 
     @Test
     void emptyMessages_areCountedBeforeDecoding() {
-        assertThatThrownBy(() -> new ExportMemory(10_000)
+        assertThatThrownBy(() -> createMemory(10_000)
                         .countProtobuf(
                                 "\n\0".repeat(500).getBytes(StandardCharsets.UTF_8),
                                 ExportMetricsServiceRequest.getDescriptor()))
                 .hasMessageContaining("when decoded");
-        assertThatThrownBy(() ->
-                        new ExportMemory(10_000).countJson("{}".repeat(500).getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> createMemory(10_000).countJson("{}".repeat(500).getBytes(StandardCharsets.UTF_8)))
                 .hasMessageContaining("when decoded");
+    }
+
+    @Test
+    void concurrentExports_addUpInTheirShare() {
+        MemoryShare share = new MemoryShare("exports", () -> 100_000);
+        byte[] body = "{}".repeat(1_000).getBytes(StandardCharsets.UTF_8);
+        ExportMemory first = new ExportMemory(1 << 20, share.reservation());
+        first.countJson(body);
+        try (Reservation second = share.reservation()) {
+            assertThatThrownBy(() -> new ExportMemory(1 << 20, second).countJson(body))
+                    .hasMessageContaining("memory for exports");
+        }
+        first.retainOnly(new Received());
+        assertThat(share.used()).isZero();
+    }
+
+    private static ExportMemory createMemory(long limit) {
+        return new ExportMemory(limit, new MemoryShare("exports", () -> limit).reservation());
     }
 }

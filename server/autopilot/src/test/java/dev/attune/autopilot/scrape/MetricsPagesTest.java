@@ -33,7 +33,8 @@ final class MetricsPagesTest {
     }
 
     private CompletableFuture<String> fetch(Duration timeout) {
-        return new MetricsPages(timeout).fetch(URI.create("http://127.0.0.1:" + instance.getLocalPort() + "/metrics"));
+        return new MetricsPages(timeout)
+                .fetch(URI.create("http://127.0.0.1:" + instance.getLocalPort() + "/metrics"), bytes -> true);
     }
 
     /** Returns the lines of the request. */
@@ -96,8 +97,8 @@ final class MetricsPagesTest {
 
     @Test
     void responseAboveTheSharedMemory_fails() throws IOException {
-        CompletableFuture<String> page =
-                new MetricsPages(PATIENCE, 1_000).fetch(URI.create("http://127.0.0.1:" + instance.getLocalPort()));
+        CompletableFuture<String> page = new MetricsPages(PATIENCE)
+                .fetch(URI.create("http://127.0.0.1:" + instance.getLocalPort()), bytes -> bytes <= 1_000);
         try (Socket asker = instance.accept()) {
             answer(asker, "200 OK", 20_000, "#".repeat(20_000));
             assertThat(page).failsWithin(PATIENCE).withThrowableThat().withMessageContaining("memory");

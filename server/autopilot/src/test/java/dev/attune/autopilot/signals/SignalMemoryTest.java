@@ -27,7 +27,7 @@ class SignalMemoryTest {
     private static final long NOW = 1_700_000_000_000L;
 
     private final MemoryShare share = new MemoryShare("signals", () -> LIMIT);
-    private final LeaderSignalStore store = new LeaderSignalStore(new Roster(), Steps.DEFAULT, share);
+    private final LeaderSignalStore store = new LeaderSignalStore(new Roster(), Steps.DEFAULT, share, () -> 0);
 
     SignalMemoryTest() {
         store.begin(NOW);

@@ -3,6 +3,7 @@ package dev.attune.autopilot.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.autopilot.signals.SignalStoreFixture;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -13,12 +14,15 @@ import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.tuning.signal.ComparisonSide;
+import dev.attune.tuning.signal.Steps;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ComparisonGroupsTest {
@@ -64,5 +68,24 @@ class ComparisonGroupsTest {
         assertThat(sides.settled())
                 .as("a tenth of five is the one that was there")
                 .isTrue();
+    }
+
+    @Test
+    void guardPastItsTimeout_isInconclusiveAndBacksOff() {
+        AtomicLong nanos = new AtomicLong();
+        StageWatch watch = new StageWatch(
+                SignalStoreFixture.create(() -> nanos.addAndGet(11_000_000_000L)),
+                new Guards().read("guards: [{name: g, alert: Down}]"),
+                new RolloutTimes(Steps.DEFAULT));
+        Rollout rollout = new Rollout(inStage(1), 1, new TreeMap<>(targets));
+        long now = 1_700_000_000_000L;
+
+        assertThat(watch.look(rollout, now).orElseThrow().verdict().reason())
+                .contains("inconclusive", "more than 10 seconds");
+        long spent = nanos.get();
+        assertThat(watch.look(rollout, now + 50_000)).isPresent();
+        assertThat(nanos).hasValue(spent);
+        assertThat(watch.look(rollout, now + 60_000)).isPresent();
+        assertThat(nanos).hasValueGreaterThan(spent);
     }
 }

@@ -29,6 +29,8 @@ public final class MemoryBudget {
     private final MemoryShare files;
     private final MemoryShare updates;
     private final MemoryShare signals;
+    private final MemoryShare exports;
+    private final MemoryShare scrapes;
     private final MemoryShare documents;
     private final BulkRequestQueue bulkRequests;
 
@@ -41,7 +43,10 @@ public final class MemoryBudget {
         files = share("files", bytes, 20);
         updates = share("updates", bytes, 2);
         signals = share("signals", bytes, 15);
-        List<MemoryShare> fixed = List.of(requests, parsing, writes, responses, files, updates, signals);
+        exports = share("exports", bytes, 4);
+        scrapes = share("scrapes", bytes, 4);
+        List<MemoryShare> fixed =
+                List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes);
         documents = new MemoryShare("documents", () -> calculateRemainder(bytes.getAsLong(), fixed));
         bulkRequests = new BulkRequestQueue(bytes);
     }
@@ -102,6 +107,16 @@ public final class MemoryBudget {
         return signals;
     }
 
+    /** Decoded OpenTelemetry requests, until the leader has stored them. */
+    public MemoryShare exports() {
+        return exports;
+    }
+
+    /** Scraped responses until they are stored, and PromQL queries in progress. */
+    public MemoryShare scrapes() {
+        return scrapes;
+    }
+
     /** The files that requests parse, and the schemas that they compile. */
     public MemoryShare documents() {
         return documents;
@@ -117,6 +132,6 @@ public final class MemoryBudget {
     }
 
     public List<MemoryShare> shares() {
-        return List.of(requests, parsing, writes, responses, files, updates, signals, documents);
+        return List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes, documents);
     }
 }

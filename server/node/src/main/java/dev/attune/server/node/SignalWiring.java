@@ -110,11 +110,17 @@ final class SignalWiring {
         leader.every(
                 1,
                 new ExternalQueryPoller(
-                        signals.signals(), prometheus, alerts, core.threads().workers(), clock)::pollDue);
+                        signals.signals(),
+                        prometheus,
+                        alerts,
+                        core.threads().workers(),
+                        clock,
+                        core.host().memory().scrapes())::pollDue);
         new Scraper(
                         signals,
                         () -> core.status().isLeader(),
-                        Duration.ofMillis(signals.signals().steps().millis()))
+                        Duration.ofMillis(signals.signals().steps().millis()),
+                        core.host().memory().scrapes())
                 .start(core.threads().timer());
         CanaryAnalyzer.Dependencies dependencies = new CanaryAnalyzer.Dependencies(
                 new KeyspaceClient(core.keyspace()),

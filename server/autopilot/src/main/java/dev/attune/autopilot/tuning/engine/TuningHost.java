@@ -1,5 +1,6 @@
 package dev.attune.autopilot.tuning.engine;
 
+import dev.attune.autopilot.signals.QueryTimeout;
 import dev.attune.autopilot.tuning.state.AppPolicies;
 import dev.attune.autopilot.tuning.state.LeaderTerm;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +34,7 @@ public final class TuningHost {
 
     private final TuningServices services;
     private final TermFence fence;
+    private final Map<PolicyId, Long> retryMillis = new ConcurrentHashMap<>();
     private final Supplier<LogStatus> status;
 
     public TuningHost(TuningServices services, Supplier<LogStatus> status) {
@@ -57,6 +60,7 @@ public final class TuningHost {
     }
 
     private CompletableFuture<Void> applications(TuningSnapshot survey, LeaderTerm leadership) {
+        retryMillis.values().removeIf(due -> due <= services.clock().millis());
         Map<PolicyId, PolicyState> running = new TreeMap<>();
         CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
         for (List<Coordinate> each : survey.sources().values())
@@ -80,13 +84,16 @@ public final class TuningHost {
         want(app);
         CompletableFuture<Void> chain = orphans(leadership, app);
         for (LoadedPolicy each : app.tuning())
-            chain = chain.thenCompose(done -> each.climbs()
-                            ? new ClimbIteration(services, leadership, app, each).run()
-                            : new PolicyIteration(services, leadership, app, each).run())
-                    .exceptionally(failure -> {
-                        told(each.id().toString(), failure);
-                        return null;
-                    });
+            if (!retryMillis.containsKey(each.id()))
+                chain = chain.thenCompose(done -> each.climbs()
+                                ? new ClimbIteration(services, leadership, app, each).run()
+                                : new PolicyIteration(services, leadership, app, each).run())
+                        .exceptionally(failure -> {
+                            if (QueryTimeout.needsBackoff(Problems.unwrap(failure)))
+                                retryMillis.put(each.id(), services.clock().millis() + QueryTimeout.BACKOFF_MILLIS);
+                            told(each.id().toString(), failure);
+                            return null;
+                        });
         return chain;
     }
 
@@ -119,7 +126,8 @@ public final class TuningHost {
     private static void told(String what, Throwable failure) {
         Throwable cause = Problems.unwrap(failure);
         // What changed meanwhile, and what is away for a moment, is looked at again a second later.
-        if (cause instanceof AttuneException) LOG.debug("event=tuning-turn-skipped of={}", what, cause);
+        if (cause instanceof AttuneException && !QueryTimeout.needsBackoff(cause))
+            LOG.debug("event=tuning-turn-skipped of={}", what, cause);
         else LOG.warn("event=tuning-turn-failed of={}", what, cause);
     }
 }

@@ -2,7 +2,6 @@ package dev.attune.autopilot.tuning.service;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
-import dev.attune.autopilot.signals.QueryTimeout;
 import dev.attune.autopilot.tuning.engine.TuningServices;
 import dev.attune.autopilot.tuning.state.AppView;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
@@ -28,6 +27,7 @@ import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.expression.Expression;
+import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.TuningPolicy;
 import dev.attune.tuning.signal.SignalQuery;
@@ -98,9 +98,10 @@ public final class BacktestService {
                                         place.application(),
                                         place.cluster(),
                                         policy.action().file()))
-                        .thenCompose(file -> services.signals()
+                        .thenApply(file -> findTypeChanges(policy, file))
+                        .thenCompose(typeChanges -> services.signals()
                                 .ask(place.environment(), place.application(), (store, fleet) -> {
-                                    List<String> warnings = new ArrayList<>(findTypeChanges(policy, file));
+                                    List<String> warnings = new ArrayList<>(typeChanges);
                                     if (fleet.size() == 0) return warnings;
                                     warnings.addAll(policy.findUnsentMetrics(
                                             store.metricNames(services.clock().millis())));
@@ -139,25 +140,20 @@ public final class BacktestService {
                 .thenCompose(file -> {
                     Decider decider = decider(policy, survey);
                     Setting start = file.setting(policy.key()).orElseThrow(() -> absent(policy));
+                    Facts facts = file.facts(now, Long.MIN_VALUE);
                     Backtest.Span span = new Backtest.Span(Math.max(0, now - sinceMillis), now);
                     return services.signals()
                             .ask(
                                     place.environment(),
                                     place.application(),
-                                    (store, fleet) -> QueryTimeout.run(
-                                            store,
-                                            () -> Backtest.run(
-                                                    spec,
-                                                    decider,
-                                                    new SignalQuery(
-                                                            store,
-                                                            fleet,
-                                                            spec.rhythm().quality(),
-                                                            now),
-                                                    value -> file.with(policy.key(), value.text())
-                                                            .facts(now, Long.MIN_VALUE),
-                                                    start,
-                                                    span)));
+                                    (store, fleet) -> Backtest.run(
+                                            spec,
+                                            decider,
+                                            new SignalQuery(
+                                                    store, fleet, spec.rhythm().quality(), now),
+                                            value -> facts.with(policy.key(), value.number()),
+                                            start,
+                                            span));
                 }));
     }
 
@@ -238,19 +234,17 @@ public final class BacktestService {
             LoadedPolicy policy, Method.ByGoal goal, TargetFile target, List<ProfileSamples.Held> held) {
         long now = services.clock().millis();
         TuningPolicy spec = policy.spec();
+        Facts facts = target.facts(now, Long.MIN_VALUE);
         return services.signals()
                 .ask(
                         policy.id().environment(),
                         policy.id().application(),
-                        (store, fleet) -> QueryTimeout.run(
-                                store,
-                                () -> ProfileSamples.samples(
-                                        goal.metric(),
-                                        new SignalQuery(
-                                                store, fleet, spec.rhythm().quality(), now),
-                                        target.facts(now, Long.MIN_VALUE),
-                                        held,
-                                        spec.rhythm().tickMillis())));
+                        (store, fleet) -> ProfileSamples.samples(
+                                goal.metric(),
+                                new SignalQuery(store, fleet, spec.rhythm().quality(), now),
+                                facts,
+                                held,
+                                spec.rhythm().tickMillis()));
     }
 
     private CompletableFuture<List<ProfileSamples.Held>> held(

@@ -151,6 +151,7 @@ final class TuningFixture implements AutoCloseable {
         private final SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
         private final Map<String, Double> levels = new TreeMap<>(Map.of("heap", 0.5, "errors", 0.0));
         private final Map<String, ToDoubleFunction<String>> own = new TreeMap<>();
+        Runnable beforeQuery = () -> {};
         private boolean silent;
         private long sinceMillis;
 
@@ -166,6 +167,7 @@ final class TuningFixture implements AutoCloseable {
 
         @Override
         public <T> CompletableFuture<T> ask(String environment, String application, Question<T> question) {
+            beforeQuery.run();
             return CompletableFuture.completedFuture(question.answer(store, ConnectedInstances.of(instances)));
         }
 

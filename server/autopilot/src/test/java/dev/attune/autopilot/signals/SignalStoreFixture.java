@@ -1,0 +1,14 @@
+package dev.attune.autopilot.signals;
+
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.tuning.signal.Steps;
+import java.util.function.LongSupplier;
+
+/** Creates a leader's store for the tests of other packages. */
+public final class SignalStoreFixture {
+    private SignalStoreFixture() {}
+
+    public static LeaderSignalStore create(LongSupplier nanoTime) {
+        return new LeaderSignalStore(new Roster(), Steps.DEFAULT, new MemoryShare("signals", () -> 1 << 20), nanoTime);
+    }
+}

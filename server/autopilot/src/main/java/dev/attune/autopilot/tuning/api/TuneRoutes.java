@@ -28,6 +28,7 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.http.memory.LargeWork;
 import dev.attune.model.config.Coordinate;
 import dev.attune.tuning.policy.Action;
 import dev.attune.tuning.policy.PolicyReader;
@@ -257,7 +258,13 @@ public final class TuneRoutes implements Routes {
     private CompletableFuture<Reply> backtest(Request request) {
         long seconds = Math.min(DAY_SECONDS, request.queryLong("seconds", 3_600));
         String text = Documents.decode(request.body());
-        return lab.backtest(request.principal(), file(request, "backtest" + PolicyTexts.SUFFIX), text, seconds * 1_000)
+        Coordinate file = file(request, "backtest" + PolicyTexts.SUFFIX);
+        // Compiling the expressions can take seconds, and must not block the event loop.
+        if (LargeWork.isBacklogged()) throw LargeWork.refusal();
+        return CompletableFuture.completedFuture(text)
+                .thenComposeAsync(
+                        policies -> lab.backtest(request.principal(), file, policies, seconds * 1_000),
+                        LargeWork::execute)
                 .thenApply(tried -> Reply.json(
                         200,
                         new BacktestResponse(tried.stream().map(TuneJson::tried).toList())));

@@ -380,7 +380,7 @@ public final class ChangeCommands {
         public Integer call() throws IOException, InterruptedException {
             ApiClient client = context.client();
             String path = path(environment, "/" + ApiRequest.encode(id));
-            if (!how.given()) {
+            if (!how.checkGiven(context.terminal())) {
                 sendAndPrint(context, client, ApiRequest.of("POST", path + "/release"));
                 return 0;
             }

@@ -76,7 +76,8 @@ public final class PromoteCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         EnvironmentPair pair = EnvironmentPair.parse(source, target, cluster);
         ApiClient client = context.client();
-        StartRolloutRequest strategy = rollout.given() ? rollout.body(context, "", List.of()) : null;
+        StartRolloutRequest strategy =
+                rollout.checkGiven(context.terminal()) ? rollout.body(context, "", List.of()) : null;
         boolean ask = context.terminal().interactive() && !yes && !dryRun && !context.json();
         ApiResponse<PromoteResponse> response = send(client, pair, dryRun || ask, null, strategy);
         if (!context.json()) context.answer(response, plan -> ComparisonText.format(pair.to(), plan));

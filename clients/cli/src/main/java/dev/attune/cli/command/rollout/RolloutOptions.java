@@ -125,6 +125,14 @@ final class RolloutOptions {
                 || webhook != null;
     }
 
+    /** Returns {@link #given}, and warns of the options that are ignored if it is false. */
+    boolean checkGiven(Terminal terminal) {
+        if (!given() && (quorum != null || inconclusive != null || ifBusy != null))
+            terminal.say(
+                    "warning: --quorum, --on-inconclusive and --if-busy have no effect without --strategy or --wait");
+        return given();
+    }
+
     /** Returns the body that starts a rollout. The rollout of a change has no files of its own. */
     StartRolloutRequest body(CommandContext context, String message, List<StartRolloutRequest.Edit> files)
             throws IOException {

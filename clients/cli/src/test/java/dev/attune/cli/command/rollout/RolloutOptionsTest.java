@@ -20,6 +20,11 @@ import picocli.CommandLine;
 
 final class RolloutOptionsTest {
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    private final Terminal terminal = new Terminal(
+            InputStream.nullInputStream(),
+            new PrintStream(OutputStream.nullOutputStream(), true, UTF_8),
+            new PrintStream(errors, true, UTF_8),
+            false);
 
     @Test
     void optionOfAnotherStrategy_causesAWarning() throws IOException {
@@ -42,12 +47,15 @@ final class RolloutOptionsTest {
         assertThat(parse("--wait", "--if-busy=refuse").taken()).isEqualTo("refuse");
     }
 
+    @Test
+    void optionThatStartsNoRollout_isReportedAsIgnored() {
+        assertThat(CommandLine.populateCommand(new RolloutOptions(), "--if-busy=queue")
+                        .checkGiven(terminal))
+                .isFalse();
+        assertThat(errors.toString(UTF_8)).contains("--if-busy have no effect");
+    }
+
     private StartRolloutRequest parse(String... arguments) throws IOException {
-        var terminal = new Terminal(
-                InputStream.nullInputStream(),
-                new PrintStream(OutputStream.nullOutputStream(), true, UTF_8),
-                new PrintStream(errors, true, UTF_8),
-                false);
         var context = new CommandContext(new GlobalOptions(), terminal, Map.of(), Path.of("."));
         return CommandLine.populateCommand(new RolloutOptions(), arguments).body(context, "", List.of());
     }

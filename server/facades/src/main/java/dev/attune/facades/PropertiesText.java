@@ -1,5 +1,6 @@
 package dev.attune.facades;
 
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.resolve.ExpansionLimit;
 import java.util.HexFormat;
 import java.util.Map;
@@ -12,7 +13,7 @@ public final class PropertiesText {
     private PropertiesText() {}
 
     public static String of(Map<String, String> keys) {
-        ExpansionLimit limit = ExpansionLimit.forResolvedValues();
+        DerivedMemoryLimit limit = ExpansionLimit.forResolvedValues();
         // The text is ASCII, and exists twice while it is copied.
         keys.forEach((key, value) -> limit.count(2 * (estimateLength(key) + estimateLength(value))));
         StringBuilder text = new StringBuilder();

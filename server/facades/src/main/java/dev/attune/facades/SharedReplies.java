@@ -1,5 +1,6 @@
 package dev.attune.facades;
 
+import dev.attune.config.format.ParseMeter;
 import dev.attune.http.Reply;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.config.ConfigUpdate;
@@ -36,7 +37,7 @@ public final class SharedReplies {
     public Reply get(List<String> form, List<ConfigUpdate> updates, Supplier<Reply> build) {
         Reply reply = find(form, updates);
         if (reply != null) return reply;
-        reply = build.get();
+        reply = ParseMeter.measure(build);
         if (reply.body().size() > MemoryShare.SMALL_BYTES)
             add(new Entry(form, updates.stream().map(WeakReference::new).toList(), new SoftReference<>(reply)));
         return reply;

@@ -2,31 +2,48 @@ package dev.attune.config.format;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Placeholders;
+import java.util.function.LongFunction;
 
 /**
- * Limits what is derived from one parsed file, and reports it to the {@link ParseMeter}. A path, tag or profile that is written once can be
- * copied for each key, so the size of the file does not limit the result. Not thread-safe.
+ * Limits what is derived from parsed files, and reports it to the {@link ParseMeter}. A path, tag or value that is written once can be
+ * copied for each key, so the size of a file does not limit the result. Not thread-safe.
  */
 public final class DerivedMemoryLimit {
-
-    private final String work;
     private final long bytesMax;
+    private final LongFunction<String> message;
     private long bytes;
+    private long peakBytes;
+
+    /** @param message returns the error message for the limit */
+    public DerivedMemoryLimit(long bytesMax, LongFunction<String> message) {
+        this.bytesMax = bytesMax;
+        this.message = message;
+    }
 
     /** @param work the subject of the error message, such as "Editing the keys" */
     public DerivedMemoryLimit(String work, int heapDivisor) {
-        this.work = work;
-        this.bytesMax = ParseMeter.heapBytes() / heapDivisor;
+        this(
+                ParseMeter.heapBytes() / heapDivisor,
+                max -> work + " of this file needs more than " + max + " bytes of memory. Split the file"
+                        + ParseMeter.describeHeapOption() + ".");
     }
 
-    /** Counts memory that is about to be allocated, or fails with {@code TOO_LARGE}. */
+    /** Counts text and the copies that a response makes of it. */
+    public void countText(long characters) {
+        count(Placeholders.CHARACTER_BYTES * characters);
+    }
+
+    /** Counts memory that is about to be allocated, or fails with {@code TOO_LARGE}. A negative amount releases memory. */
     public void count(long more) {
         bytes += more;
-        if (bytes > bytesMax)
-            throw new AttuneException(
-                    ErrorCode.TOO_LARGE,
-                    work + " of this file needs more than " + bytesMax + " bytes of memory. Split the file"
-                            + ParseMeter.describeHeapOption() + ".");
-        ParseMeter.count(more);
+        if (bytes > bytesMax) throw new AttuneException(ErrorCode.TOO_LARGE, message.apply(bytesMax));
+        if (bytes <= peakBytes) return;
+        ParseMeter.count(bytes - peakBytes);
+        peakBytes = bytes;
+    }
+
+    public long peakBytes() {
+        return peakBytes;
     }
 }

@@ -88,6 +88,16 @@ public final class ParseMeter implements AutoCloseable {
         }
     }
 
+    /** Counts an object that a request holds across asynchronous steps, or fails with {@code OVERLOADED}. */
+    public static void countWhileReachable(Object held, long bytes) {
+        Object unused = measure(
+                () -> {
+                    count(bytes);
+                    return held;
+                },
+                same -> same);
+    }
+
     /** Counts operations on a stored file as one, until they end. The caller must not retain what they parse. */
     public static <T> T measureGroup(Supplier<T> operations) {
         return measure(Scope.GROUP, operations, value -> null);

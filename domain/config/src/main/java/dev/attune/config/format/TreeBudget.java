@@ -1,16 +1,16 @@
 package dev.attune.config.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 
 /** Limits the trees of one document by the size of the heap. Dotted keys and profiles can make them far larger than the text. Not thread-safe. */
 final class TreeBudget {
     private static final int CONTAINER_BYTES = 240;
     private static final int ENTRY_BYTES = 50;
 
-    private final long bytesMax = calculateLimit();
-    private long bytes;
+    private final DerivedMemoryLimit memory = new DerivedMemoryLimit(
+            calculateLimit(),
+            max -> "The structure of the file needs more than " + max
+                    + " bytes of memory. Use less nesting or fewer profiles" + ParseMeter.describeHeapOption() + ".");
 
     private static long calculateLimit() {
         long heap = ParseMeter.heapBytes();
@@ -22,18 +22,7 @@ final class TreeBudget {
 
     /** Counts maps or lists that are about to be created, or fails with {@code TOO_LARGE}. */
     void countContainers(long count) {
-        add(count * CONTAINER_BYTES);
-    }
-
-    private void add(long more) {
-        bytes += more;
-        if (bytes > bytesMax)
-            throw new AttuneException(
-                    ErrorCode.TOO_LARGE,
-                    "The structure of the file needs more than " + bytesMax
-                            + " bytes of memory. Use less nesting or fewer profiles" + ParseMeter.describeHeapOption()
-                            + ".");
-        ParseMeter.count(more);
+        memory.count(count * CONTAINER_BYTES);
     }
 
     /** Returns a deep copy, after counting it. */
@@ -44,7 +33,7 @@ final class TreeBudget {
 
     private void count(JsonNode node) {
         if (!node.isContainerNode()) return;
-        add(CONTAINER_BYTES + (long) ENTRY_BYTES * node.size());
+        memory.count(CONTAINER_BYTES + (long) ENTRY_BYTES * node.size());
         node.forEach(this::count);
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.config.resolve;
 
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.Part;
@@ -48,7 +49,7 @@ public final class ReferenceResolver {
     private final Set<FileName> assumed = new LinkedHashSet<>();
     private final Map<String, String> foreign = new LinkedHashMap<>();
     private final Set<FileName> checked = new LinkedHashSet<>();
-    private final ExpansionLimit limit = ExpansionLimit.forRelease();
+    private final DerivedMemoryLimit limit = ExpansionLimit.forRelease();
     private @Nullable Map<FileName, Map<Reference, Integer>> references;
 
     private record Reference(String name, boolean hasDefault) {}

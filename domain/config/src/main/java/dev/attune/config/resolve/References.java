@@ -1,5 +1,6 @@
 package dev.attune.config.resolve;
 
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.model.config.Placeholders;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -45,7 +46,7 @@ public final class References {
      */
     public static Map<String, String> pieces(Collection<String> values, Map<String, String> bindings, boolean fixed) {
         Map<String, String> pieces = new LinkedHashMap<>();
-        ExpansionLimit limit = ExpansionLimit.forStoredFiles();
+        DerivedMemoryLimit limit = ExpansionLimit.forStoredFiles();
         BiConsumer<String, String> add = (piece, replacement) -> {
             limit.countText(replacement.length());
             pieces.put(piece, replacement);

@@ -2,6 +2,7 @@ package dev.attune.facades.spring;
 
 import com.google.common.collect.Maps;
 import dev.attune.access.Principal;
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
 import dev.attune.config.resolve.ExpansionLimit;
@@ -102,7 +103,7 @@ final class PropertySources {
     List<Source> parse(Found found, boolean escaped) {
         Set<String> active = found.profiles;
         List<Source> sources = new ArrayList<>();
-        ExpansionLimit limit = ExpansionLimit.forStoredFiles();
+        DerivedMemoryLimit limit = ExpansionLimit.forStoredFiles();
         List<Map<String, FileContent>> applications = List.of(
                 Maps.uniqueIndex(found.own.files(), FileContent::file),
                 Maps.uniqueIndex(found.shared.files(), FileContent::file));

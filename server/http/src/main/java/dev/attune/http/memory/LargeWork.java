@@ -39,10 +39,18 @@ public final class LargeWork {
         if (EXCLUSIVE_COUNT.getAndIncrement() == 0) execute(LargeWork::runExclusive);
     }
 
+    /** Returns whether the caller runs in a task of {@link #executeExclusively}. */
+    public static boolean isExclusive() {
+        return Thread.currentThread() instanceof LargeWorkThread thread && thread.exclusive;
+    }
+
     private static void runExclusive() {
+        LargeWorkThread thread = (LargeWorkThread) Thread.currentThread();
+        thread.exclusive = true;
         try {
             EXCLUSIVE.remove().run();
         } finally {
+            thread.exclusive = false;
             if (EXCLUSIVE_COUNT.decrementAndGet() > 0) execute(LargeWork::runExclusive);
         }
     }
@@ -95,6 +103,8 @@ public final class LargeWork {
     }
 
     private static final class LargeWorkThread extends Thread {
+        private boolean exclusive;
+
         LargeWorkThread(Runnable work) {
             super(work, "attune-large-work");
             setDaemon(true);

@@ -14,6 +14,7 @@ public final class OrderedExecutor implements Executor {
     private final Consumer<RuntimeException> onFailure;
     private final ConcurrentLinkedQueue<Runnable> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
+    private int tasksLeftInTurn;
 
     /**
      * @param onFailure told, on the lane, what a task threw; the lane goes on
@@ -29,8 +30,14 @@ public final class OrderedExecutor implements Executor {
         if (waiting.getAndIncrement() == 0) workers.execute(this::turn);
     }
 
+    /** Gives the thread back after the current task. Only that task may call this. */
+    public void endTurn() {
+        tasksLeftInTurn = 0;
+    }
+
     private void turn() {
-        for (int i = 0; i < TURN; i++) {
+        tasksLeftInTurn = TURN;
+        while (tasksLeftInTurn-- > 0) {
             Runnable task = queue.poll();
             if (task != null) run(task);
             if (waiting.decrementAndGet() == 0) return;

@@ -3,6 +3,7 @@ package dev.attune.centre.files;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.Secrets;
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
@@ -125,7 +126,7 @@ final class EffectiveChange {
         files.values()
                 .forEach(layer ->
                         merged.add(EffectiveKeys.of(layer, visible::get).keys()));
-        ExpansionLimit limit = ExpansionLimit.forStoredFiles();
+        DerivedMemoryLimit limit = ExpansionLimit.forStoredFiles();
         Placeholders placeholders =
                 new Placeholders(merged.keys()::get).reportMemoryTo(ExpansionLimit.forResolvedValues()::count);
         Set<Value> values = new HashSet<>();

@@ -17,6 +17,7 @@ import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.PackedKeys;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -30,12 +31,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Fixes what a text's imports and references stand for, from the files that are current now; the compares it returns
  * fail when one of them moves before the release is written.
  */
 final class ReferenceBinder {
+    // Two strings and a map entry.
+    private static final long KEY_BYTES = 128;
+
     private final KeyspaceClient reads;
 
     ReferenceBinder(KeyspaceClient reads) {
@@ -137,13 +142,27 @@ final class ReferenceBinder {
     static Layer layer(Coordinate place, KeyValue stored) {
         StoredRelease release = StoredRelease.decode(stored);
         Map<String, String> keys = release.keys(place.file());
-        return Layer.of(place, release.release().number(), keys, release.pieces(keys.values()), release.fixed());
+        return measure(() ->
+                Layer.of(place, release.release().number(), keys, release.pieces(keys.values()), release.fixed()));
     }
 
     /** The part in others of a text that is about to be released. */
     static Layer layer(Coordinate place, Map<String, String> keys, TxnAttachments bound) {
-        Map<String, String> pieces =
-                References.pieces(keys.values(), bound.bindings().values(), bound.fixed());
-        return Layer.of(place, 0, keys, pieces, bound.fixed());
+        return measure(() -> Layer.of(
+                place,
+                0,
+                keys,
+                References.pieces(keys.values(), bound.bindings().values(), bound.fixed()),
+                bound.fixed()));
+    }
+
+    /** A layer outlives the parsed file that it was copied from, so it is counted separately. */
+    private static Layer measure(Supplier<Layer> create) {
+        return ParseMeter.measure(() -> {
+            Layer layer = create.get();
+            ParseMeter.countWhileReachable(
+                    layer, KEY_BYTES * layer.keys().size() + PackedKeys.countCharacters(layer.keys()));
+            return layer;
+        });
     }
 }

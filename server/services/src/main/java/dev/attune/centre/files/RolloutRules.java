@@ -7,6 +7,7 @@ import dev.attune.centre.policies.PolicyRollout;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.Part;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
@@ -127,8 +128,10 @@ final class RolloutRules {
                     if (clusters.contains(Coordinate.DEFAULT_CLUSTER)) clusters.addAll(change.clusters());
                     for (String cluster : clusters) {
                         List<Policy> active = selectPolicies(found, application, cluster);
-                        Set<String> keys = change.findChangedKeys(application, cluster, key -> active.stream()
-                                .anyMatch(each -> each instanceof RolloutPolicy policy && policy.matches(key)));
+                        Set<String> keys = ParseMeter.measure(
+                                () -> change.findChangedKeys(application, cluster, key -> active.stream()
+                                        .anyMatch(
+                                                each -> each instanceof RolloutPolicy policy && policy.matches(key))));
                         byMostCareful(active, new TreeSet<>(keys)).ifPresent(required::add);
                     }
                 });

@@ -134,14 +134,16 @@ final class ApplicationFollower {
     void resume(Subscriber subscriber) {
         lane.execute(() -> {
             View view = views.get(subscriber.key);
-            try {
-                if (view != null && subscriber.started && subscriber.behind && isWorthOffering(view, subscriber))
-                    subscriber.catchUp(view.complete(state, subscriber));
-            } catch (AttuneException e) {
-                subscriber.end(e.code(), String.valueOf(e.getMessage()));
-            }
+            if (view != null && subscriber.started && subscriber.behind && isWorthOffering(view, subscriber))
+                subscriber.serve(() -> subscriber.catchUp(view.complete(state, subscriber)));
             direct(subscriber);
         });
+    }
+
+    /** Lane only. The next turn of the lane chooses its thread by the size that the state has just learned. */
+    void resumeAsLargeWork(Subscriber subscriber) {
+        lane.endTurn();
+        resume(subscriber);
     }
 
     /** Building a large update takes seconds, so one that was refused is not built again before there is memory to send it. */
@@ -172,21 +174,15 @@ final class ApplicationFollower {
         if (view == null || !subscriber.started || subscriber.owed.isEmpty()) return;
         tellAll();
         if (subscriber.behind) return;
-        try {
-            subscriber
-                    .owed
-                    .values()
-                    .removeIf(each -> each.revision() <= state.revision()
-                            && subscriber.tell(new SubscriptionMessage.Directed(
-                                    each,
-                                    each.kind() == Directive.Kind.PREPARE
-                                            ? view.afterSwitch(state, subscriber, each.rollout())
-                                            : null)));
-        } catch (AttuneException e) {
-            // The prepared release has a secret that this node cannot decrypt.
-            subscriber.end(e.code(), String.valueOf(e.getMessage()));
-            subscriber.owed.clear();
-        }
+        subscriber.serve(() -> subscriber
+                .owed
+                .values()
+                .removeIf(each -> each.revision() <= state.revision()
+                        && subscriber.tell(new SubscriptionMessage.Directed(
+                                each,
+                                each.kind() == Directive.Kind.PREPARE
+                                        ? view.afterSwitch(state, subscriber, each.rollout())
+                                        : null))));
         if (subscriber.owed.isEmpty()) owed.remove(subscriber);
     }
 
@@ -330,13 +326,10 @@ final class ApplicationFollower {
                                 key.reader().rights())));
         view.members.add(subscriber);
         subscriber.started = true;
-        try {
+        subscriber.serve(() -> {
             if (subscriber.resumeAfter == 0) subscriber.tell(view.complete(state, subscriber));
             else view.since(state, subscriber, subscriber.resumeAfter).ifPresent(subscriber::tell);
-        } catch (AttuneException e) {
-            // What cannot be shown to this one, for want of a key, may well be shown to others.
-            subscriber.end(e.code(), String.valueOf(e.getMessage()));
-        }
+        });
         direct(subscriber);
     }
 

@@ -3,6 +3,7 @@ package dev.attune.centre.subscribe;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.resolve.FileName;
+import dev.attune.http.memory.LargeWork;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
@@ -39,6 +40,8 @@ final class ApplicationState {
     private final FileCache cache;
     private long revision;
     private volatile long parsedBytes;
+    // The size at which an update was last found to be large.
+    private volatile long expandedBytes;
 
     ApplicationState(String application, FileCache cache) {
         this.cache = cache;
@@ -74,9 +77,9 @@ final class ApplicationState {
         return application;
     }
 
-    /** Returns the estimated size of all files when they are parsed. Callable from any thread. */
+    /** Returns the estimated size of all files when they are parsed or, if known to be large, expanded. Callable from any thread. */
     long parsedBytes() {
-        return parsedBytes;
+        return Math.max(parsedBytes, expandedBytes);
     }
 
     long revision() {
@@ -247,7 +250,17 @@ final class ApplicationState {
 
     /** What the view gets of each file, as of now. */
     Contents contents(ViewKey view, CanarySelection selection) {
-        return new Contents(application, names, view, name -> winner(view, selection, name), cache);
+        requireSuitableThread(expandedBytes);
+        return new Contents(application, names, view, name -> winner(view, selection, name), bytes -> {
+            cache.admitUpdate(application, bytes);
+            requireSuitableThread(bytes);
+        });
+    }
+
+    private void requireSuitableThread(long updateBytes) {
+        if (!cache.isLarge(updateBytes) || LargeWork.isExclusive()) return;
+        expandedBytes = updateBytes;
+        throw new LargeUpdateException();
     }
 
     private @Nullable Loaded winner(ViewKey view, CanarySelection selection, FileName name) {

@@ -1,9 +1,11 @@
 package dev.attune.centre.subscribe;
 
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.resolve.EffectiveKeys;
 import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
+import dev.attune.http.memory.LargeWork;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,23 +33,24 @@ final class Contents {
     private final Collection<String> names;
     private final ViewKey view;
     private final Function<FileName, @Nullable Loaded> find;
-    private final Placeholders placeholders =
-            new Placeholders(this::value).reportMemoryTo(ExpansionLimit.forResolvedValues()::count);
-    private final FileCache cache;
+    private final DerivedMemoryLimit expansion = ExpansionLimit.forResolvedValues();
+    private final Placeholders placeholders = new Placeholders(this::value).reportMemoryTo(this::countExpansion);
+    private final LongConsumer admit;
     private @Nullable Map<String, String> everything;
     private long bytes;
 
     /**
      * @param names the application's files, in the order in which they win over one another
      * @param find the release that the reader gets of a file; null for none
+     * @param admit receives the estimated memory as it grows, and throws to end the work
      */
     Contents(
             String application,
             Collection<String> names,
             ViewKey view,
             Function<FileName, @Nullable Loaded> find,
-            FileCache cache) {
-        this.cache = cache;
+            LongConsumer admit) {
+        this.admit = admit;
         this.application = application;
         this.names = names;
         this.view = view;
@@ -58,9 +62,15 @@ final class Contents {
         Optional<FileContent> content = build(name);
         content.ifPresent(each -> {
             bytes += SharedUpdate.bytesOf(each);
-            cache.admitUpdate(application, bytes);
+            admit.accept(bytes);
         });
         return content;
+    }
+
+    private void countExpansion(long more) {
+        long before = expansion.peakBytes();
+        expansion.count(more);
+        if (expansion.peakBytes() / LargeWork.BYTES > before / LargeWork.BYTES) admit.accept(expansion.peakBytes());
     }
 
     private Optional<FileContent> build(String name) {
@@ -141,7 +151,7 @@ final class Contents {
                 Loaded loaded = view.sees(each) ? find.apply(new FileName(application, each)) : null;
                 if (loaded != null) parsedBytes += loaded.parsed().bytes();
             }
-            cache.admitUpdate(application, parsedBytes);
+            admit.accept(parsedBytes);
             MergedKeys merged = new MergedKeys();
             for (String each : names) if (view.sees(each)) effective(each).ifPresent(found -> merged.add(found.keys()));
             everything = all = merged.keys();

@@ -35,6 +35,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,16 +144,14 @@ public final class SharedSubscriptions implements SubscriptionService {
         Reservation held = memory.responses().reservation();
         return createCountedReader(instance, held, 0)
                 .loadAt(revision)
-                .thenCompose(read -> CompletableFuture.supplyAsync(
-                        () -> {
-                            ApplicationState state = ImpactAnalyzer.state(application, read, cache);
-                            ConfigUpdate update = state.complete(view, state.selection(instance));
-                            ConfigUpdate revealed = secrets.revealed(environment, application, update, caller.rights());
-                            secretReads.recordIfEnabled(
-                                    caller, Secrets.findReads(environment, application, update, caller.rights()));
-                            return revealed;
-                        },
-                        cache.executorFor(read.parsedBytes(), workers)))
+                .thenCompose(read -> build(read, () -> {
+                    ApplicationState state = ImpactAnalyzer.state(application, read, cache);
+                    ConfigUpdate update = state.complete(view, state.selection(instance));
+                    ConfigUpdate revealed = secrets.revealed(environment, application, update, caller.rights());
+                    secretReads.recordIfEnabled(
+                            caller, Secrets.findReads(environment, application, update, caller.rights()));
+                    return revealed;
+                }))
                 .whenComplete((done, failure) -> held.close());
     }
 
@@ -164,11 +163,20 @@ public final class SharedSubscriptions implements SubscriptionService {
         return admit(instance, held)
                 .thenCompose(reserved ->
                         createCountedReader(instance, held, reserved).load(Set.of(), Set.of()))
-                .thenCompose(read -> CompletableFuture.supplyAsync(
-                        () -> encode.apply(effective(read, instance, caller)),
-                        cache.executorFor(read.parsedBytes(), workers)))
+                .thenCompose(read -> build(read, () -> encode.apply(effective(read, instance, caller))))
                 .thenCompose(encoded -> encoded)
                 .whenComplete((done, failure) -> held.close());
+    }
+
+    /** Runs work on the files that were read, and repeats it as large work if they expand too much for a shared thread. */
+    private <T> CompletableFuture<T> build(ApplicationReader.Result read, Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, cache.executorFor(read.parsedBytes(), workers))
+                .exceptionallyCompose(failure -> {
+                    if (!(failure.getCause() instanceof LargeUpdateException))
+                        return CompletableFuture.failedFuture(failure);
+                    if (LargeWork.isBacklogged()) throw LargeWork.refusal();
+                    return CompletableFuture.supplyAsync(work, LargeWork::executeExclusively);
+                });
     }
 
     /** Reserves what the files of an application are likely to take when they are parsed, and completes with that size. */
@@ -203,6 +211,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         Contents contents = state.contents(view, selection);
         List<EffectiveFiles.EffectiveFile> files = new ArrayList<>();
         Map<Coordinate, String> layerNames = new HashMap<>();
+        List<SecretRead> revealed = new ArrayList<>();
         for (String name : state.names()) {
             FileContent content = contents.of(name).orElse(null);
             if (content == null) continue;
@@ -226,11 +235,11 @@ public final class SharedSubscriptions implements SubscriptionService {
             }));
             Map<String, String> values = content.keys();
             List<String> secret = values == null ? List.of() : Secrets.findReadableKeys(file, values, rights);
-            if (!secret.isEmpty())
-                secretReads.recordIfEnabled(caller, List.of(new SecretRead(file, content.release(), secret)));
+            if (!secret.isEmpty()) revealed.add(new SecretRead(file, content.release(), secret));
             boolean gray = selection.releases().containsKey(file);
             files.add(new EffectiveFiles.EffectiveFile(content, gray, keys));
         }
+        secretReads.recordIfEnabled(caller, revealed);
         return new EffectiveFiles(read.revision(), files);
     }
 

@@ -1,5 +1,6 @@
 package dev.attune.centre.subscribe;
 
+import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Directive;
@@ -25,7 +26,7 @@ final class Subscriber implements SubscriptionService.Subscription {
     long target;
     // Lane only. True once it was served for the first time.
     boolean started;
-    // Lane only. True while its sink has refused and it is owed the newest complete state.
+    // Lane only. True while it has missed an update and is owed the newest complete state.
     boolean behind;
     // Lane only. The encoded size of the update that its sink refused last.
     long refusedBytes;
@@ -47,6 +48,20 @@ final class Subscriber implements SubscriptionService.Subscription {
         this.sink = sink;
         this.follower = follower;
         this.onClose = onClose;
+    }
+
+    /** Runs work that builds and offers updates. A failure, such as a secret that cannot be decrypted, ends only this subscription. */
+    void serve(Runnable work) {
+        try {
+            work.run();
+        } catch (LargeUpdateException e) {
+            large = true;
+            behind = true;
+            follower.resumeAsLargeWork(this);
+        } catch (AttuneException e) {
+            end(e.code(), String.valueOf(e.getMessage()));
+            owed.clear();
+        }
     }
 
     /** Offers the next update; what is refused is owed as a complete state. */

@@ -85,18 +85,27 @@ final class View {
 
     /** Tells each member what changed for it after {@code earlier} among these files. */
     void tell(ApplicationState state, Collection<String> names, long earlier) {
-        Map<CanarySelection, Optional<SharedUpdate>> changes = new HashMap<>();
-        for (Subscriber member : List.copyOf(members))
-            try {
-                // It gets the complete state when it has room again.
-                if (member.behind || member.isClosed()) continue;
-                changes.computeIfAbsent(
-                                state.selection(member.instance),
-                                each -> state.changes(key, each, names, earlier).map(this::shared))
-                        .ifPresent(member::tell);
-            } catch (AttuneException e) {
-                // A secret that cannot be decrypted for this subscriber must not keep the update from other views.
-                member.end(e.code(), String.valueOf(e.getMessage()));
-            }
+        Map<CanarySelection, Supplier<Optional<SharedUpdate>>> changes = new HashMap<>();
+        for (Subscriber member : List.copyOf(members)) {
+            // It gets the complete state when it has room again.
+            if (member.behind || member.isClosed()) continue;
+            member.serve(() -> changes.computeIfAbsent(
+                            state.selection(member.instance),
+                            each -> buildOnce(() -> state.changes(key, each, names, earlier)))
+                    .get()
+                    .ifPresent(member::tell));
+        }
+    }
+
+    /** Remembers a failure too, because it can take as long as a result. */
+    private Supplier<Optional<SharedUpdate>> buildOnce(Supplier<Optional<ConfigUpdate>> build) {
+        try {
+            Optional<SharedUpdate> update = build.get().map(this::shared);
+            return () -> update;
+        } catch (AttuneException e) {
+            return () -> {
+                throw e;
+            };
+        }
     }
 }

@@ -10,6 +10,7 @@ import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileWrites;
 import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.centre.secrets.Secrets;
+import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
@@ -17,16 +18,20 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.rollout.Directive;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscribers are served from a cache that is smaller than their files. */
 final class FileCacheTest {
@@ -96,6 +101,39 @@ final class FileCacheTest {
         assertThat(offers).hasValue(1);
         others.close();
         await().atMost(Duration.ofMinutes(1)).until(() -> offers.get() == 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"attune.import=base.properties", "v=${base}"})
+    void updateThatExpands_isBuiltAsExclusiveWork_andNothingIsMissed(String content) {
+        put("base.properties", "base=1");
+        for (int i = 0; i < 20; i++) put("f" + i + ".properties", content);
+        InstanceSpec instance = InstanceSpec.of("i", "prod", "app");
+        List<Boolean> exclusive = new CopyOnWriteArrayList<>();
+        RecordingSink sink = new RecordingSink(() -> exclusive.add(LargeWork.isExclusive()));
+        var subscription = subscriptions
+                .subscribe(ADA, new SubscriptionService.Wish(instance, Set.of(), false, 0))
+                .apply(sink);
+        await().atMost(Duration.ofMinutes(1)).until(() -> sink.count() == 1);
+
+        String value = "x".repeat(10_000);
+        put("base.properties", "base=" + value);
+        subscription.direct(new Directive(Directive.Kind.PREPARE, 1, 1, keyspace.revision()));
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> sink.count() == 3);
+        assertThat(exclusive).containsExactly(false, true, true);
+        assertThat(sink.update(1).files()).hasSize(21).allSatisfy(file -> assertThat(file.keys())
+                .containsValue(value));
+        assertThat(sink.messages().get(2)).isInstanceOf(SubscriptionMessage.Directed.class);
+        assertThat(subscriptions
+                        .effective(ADA, instance, all -> CompletableFuture.completedFuture(LargeWork.isExclusive()))
+                        .join())
+                .isTrue();
+    }
+
+    private void put(String file, String content) {
+        files.publish(ADA, new Coordinate("prod", "app", "default", file), Bytes.utf8(content), Edit.because(""))
+                .join();
     }
 
     private void publish(String application, int count) {

@@ -1,0 +1,114 @@
+package dev.attune.server.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.ParseMemory;
+import dev.attune.config.format.ParseMeter;
+import dev.attune.config.promotion.DifferenceKind;
+import dev.attune.config.promotion.KeyDifference;
+import dev.attune.config.promotion.KeyPromotion;
+import dev.attune.config.resolve.Layer;
+import dev.attune.model.Bytes;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a node derives from parsed files is limited, and counted in its budget. */
+final class DerivedMemoryTest extends SharedNodeFixture {
+    private static final String ENV = "/api/v1/envs/prod";
+    private static final int LENGTH = 50_000;
+
+    private final RecordingMemory memory = new RecordingMemory();
+
+    @BeforeEach
+    void install() {
+        ParseMeter.install(memory);
+    }
+
+    @AfterEach
+    void uninstall() {
+        ParseMeter.uninstall(memory);
+    }
+
+    @Test
+    void referencedFile_andReleasesOfADryRun_stayCountedBetweenSteps() throws Exception {
+        callOk("PUT", ENV + "/apps/orders/files/base.yaml", "v: " + "x".repeat(LENGTH));
+        String content = Base64.getEncoder()
+                .encodeToString(Bytes.utf8("w: ${base.yaml#v}").toArray());
+
+        callOk(
+                "POST",
+                ENV + "/sources/git/dry-run",
+                "{\"release\": true, \"changes\": [[{\"path\": \"orders/default/app.yaml\", \"origin\": \"app.yaml\", \"base64\": \""
+                        + content + "\"}]]}");
+
+        assertThat(memory.retained.get(Layer.class)).isGreaterThan(LENGTH);
+        assertThat(memory.retained.get(Bytes.class)).isGreaterThan(LENGTH);
+    }
+
+    @Test
+    void literalThatAliasesRepeat_isLimitedInTheListOfKeys() {
+        Document file = parse("a: &a " + "1".repeat(900) + "\nb: [" + "*a,".repeat(2_000) + "1]");
+        memory.heapBytes = 16 << 20;
+
+        assertThatThrownBy(() -> KeyOutline.of(file)).hasMessageContaining("Listing the keys");
+    }
+
+    @Test
+    void pathsOfKeptKeys_areLimitedInAPromotion() {
+        String kept = IntStream.range(0, 100)
+                .mapToObj(i -> "k" + i + ".a".repeat(400) + ": 1\n")
+                .collect(Collectors.joining());
+        KeyPromotion promotion = new KeyPromotion(parse("p: 1"), parse("p: 2\n" + kept));
+        List<KeyDifference> selected = promotion.findDifferences((from, to) -> DifferenceKind.DIFFERENT).stream()
+                .filter(each -> each.key().equals("p"))
+                .toList();
+        memory.heapBytes = 128 << 20;
+
+        assertThatThrownBy(() -> promotion.apply(selected)).hasMessageContaining("Matching the list elements");
+    }
+
+    private static Document parse(String yaml) {
+        return Document.read("a.yaml", Bytes.utf8(yaml));
+    }
+
+    private static final class RecordingMemory implements ParseMemory {
+        final Map<Class<?>, Long> retained = new ConcurrentHashMap<>();
+        volatile long heapBytes = 1 << 30;
+
+        @Override
+        public long heapBytes() {
+            return heapBytes;
+        }
+
+        @Override
+        public void admit(long textBytes) {}
+
+        @Override
+        public ParseMemory.Account open(boolean waits) {
+            return new ParseMemory.Account() {
+                private long total;
+
+                @Override
+                public void add(long bytes) {
+                    total += bytes;
+                }
+
+                @Override
+                public void close(@Nullable Object result) {
+                    if (result != null) retained.merge(result.getClass(), total, Math::max);
+                }
+            };
+        }
+    }
+}

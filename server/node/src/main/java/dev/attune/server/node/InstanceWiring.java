@@ -33,7 +33,11 @@ final class InstanceWiring implements InstancePeers {
         this.transport = transport;
         this.addresses = addresses;
         directory = new InstanceDirectory(
-                local, this, core.keyspace(), core.threads().workers());
+                local,
+                this,
+                core.keyspace(),
+                core.threads().workers(),
+                core.host().memory());
         announcer = new InstanceAnnouncer(
                 local, core.keyspace(), core.leases(), core.replica().isReplica(), () -> System.nanoTime() / 1_000_000);
         core.countsInstances(local::connected);

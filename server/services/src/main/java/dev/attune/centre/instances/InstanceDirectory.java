@@ -11,6 +11,7 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.config.record.Records;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.wire.Decoder;
@@ -72,17 +73,19 @@ public final class InstanceDirectory implements InstanceReader {
 
     private record NodeResult<R>(InstanceSummary summary, List<Part<R>> parts) {}
 
-    public InstanceDirectory(Instances local, InstancePeers peers, Keyspace keyspace, Executor workers) {
+    public InstanceDirectory(
+            Instances local, InstancePeers peers, Keyspace keyspace, Executor workers, MemoryBudget memory) {
         this.local = local;
         this.peers = peers;
         this.keyspace = keyspace;
-        this.impact = new ImpactAnalyzer(keyspace);
+        this.impact = new ImpactAnalyzer(keyspace, memory.files(), workers);
         this.workers = workers;
     }
 
     /** Returns the directory of a single node that evaluates queries on the calling thread. */
     public static InstanceDirectory ofSingleNode(Keyspace keyspace, Clock clock) {
-        return new InstanceDirectory(new Instances("n1", clock), InstancePeers.NONE, keyspace, Runnable::run);
+        return new InstanceDirectory(
+                new Instances("n1", clock), InstancePeers.NONE, keyspace, Runnable::run, MemoryBudget.ofHeap());
     }
 
     /** Returns the instances of this node. */

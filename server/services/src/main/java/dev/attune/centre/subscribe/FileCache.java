@@ -24,6 +24,7 @@ final class FileCache {
 
     private final MemoryShare share;
     private final Reservation held;
+    private final int guaranteedPercent;
     // Weak, so that a slot whose owner is gone needs no release. In access order.
     private final Map<Reference<?>, Usage> usages = new LinkedHashMap<>(16, 0.75f, true);
     private final ReferenceQueue<Slot<?>> collected = new ReferenceQueue<>();
@@ -33,6 +34,12 @@ final class FileCache {
     private record Usage(WeakReference<Slot<?>> slot, long bytes) {}
 
     FileCache(MemoryShare share) {
+        this(share, 0);
+    }
+
+    /** @param guaranteedPercent the part of the share that this cache may use although others have filled it */
+    FileCache(MemoryShare share, int guaranteedPercent) {
+        this.guaranteedPercent = guaranteedPercent;
         this.share = share;
         this.held = share.reservation();
     }
@@ -74,8 +81,8 @@ final class FileCache {
     private synchronized void evict(long needed) {
         for (Reference<?> gone = collected.poll(); gone != null; gone = collected.poll()) forget(gone);
         held.resize(bytes);
-        // Watched flag files are in the same share, and cannot be evicted.
-        long capacity = share.limit() - (share.used() - bytes);
+        // Watched flag files and other caches are in the same share.
+        long capacity = Math.max(share.limit() / 100 * guaranteedPercent, share.limit() - (share.used() - bytes));
         while (bytes + needed > capacity && usages.size() > 1) {
             WeakReference<Slot<?>> oldest = usages.values().iterator().next().slot;
             forget(oldest);

@@ -6,7 +6,6 @@ import dev.attune.config.release.Lookup;
 import dev.attune.config.resolve.EffectiveKeys;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
-import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
@@ -17,19 +16,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** Which instances a file reaches: directly, or by way of what imports it. */
 public final class ImpactAnalyzer {
-    private static final int CACHE_DIVISOR = 4;
+    private static final int GUARANTEED_PERCENT = 25;
 
     private final Keyspace keyspace;
     private final FileCache cache;
+    private final Executor workers;
 
-    public ImpactAnalyzer(Keyspace keyspace) {
+    public ImpactAnalyzer(Keyspace keyspace, MemoryShare files, Executor workers) {
+        this.workers = workers;
         this.keyspace = keyspace;
-        // An analysis holds its files only while it runs, so they do not displace those of subscribers.
-        long limit = MemoryBudget.ofHeap().files().limit() / CACHE_DIVISOR;
-        this.cache = new FileCache(new MemoryShare("files", () -> limit));
+        this.cache = new FileCache(files, GUARANTEED_PERCENT);
     }
 
     /** Completes with the instances that any of these files of one environment would touch. */
@@ -47,10 +47,16 @@ public final class ImpactAnalyzer {
                     new ApplicationReader(keyspace, cache, files.get(0).environment(), each.getKey());
             revision = revision.thenCompose(
                             known -> known == 0 ? reader.load(Set.of(), Set.of()) : reader.loadAtLeast(known))
-                    .thenApply(read -> {
-                        touched.addAll(selectTouched(files, each.getKey(), read, each.getValue()));
-                        return read.revision();
-                    });
+                    // Reading an evicted file again blocks, so this must leave the thread that completes reads.
+                    .thenCompose(read -> CompletableFuture.supplyAsync(
+                            () -> {
+                                touched.addAll(selectTouched(files, each.getKey(), read, each.getValue()));
+                                read.files()
+                                        .forEach(
+                                                file -> file.releases().values().forEach(Loaded::evict));
+                                return read.revision();
+                            },
+                            cache.executorFor(read.parsedBytes(), workers)));
         }
         return revision.thenApply(last -> touched);
     }

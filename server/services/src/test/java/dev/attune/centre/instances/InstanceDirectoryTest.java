@@ -19,6 +19,7 @@ import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
@@ -288,7 +289,7 @@ final class InstanceDirectoryTest {
         Node(String name) {
             this.name = name;
             Instances local = new Instances(name, Clock.systemUTC());
-            directory = new InstanceDirectory(local, this, keyspace, Runnable::run);
+            directory = new InstanceDirectory(local, this, keyspace, Runnable::run, MemoryBudget.ofHeap());
             announcer = new InstanceAnnouncer(local, keyspace, new OneLease(), name.equals("r1"), now::get);
             nodes.put(name, this);
         }

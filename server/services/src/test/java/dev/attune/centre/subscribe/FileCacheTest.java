@@ -10,6 +10,7 @@ import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileWrites;
 import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.centre.secrets.Secrets;
+import dev.attune.config.instance.InstanceRecord;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
@@ -22,6 +23,7 @@ import dev.attune.model.rollout.Directive;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -129,6 +131,28 @@ final class FileCacheTest {
                         .effective(ADA, instance, all -> CompletableFuture.completedFuture(LargeWork.isExclusive()))
                         .join())
                 .isTrue();
+    }
+
+    @Test
+    void impactAnalysis_usesTheShare_andReleasesIt() {
+        publish("app", 5);
+        var instances = List.of(new InstanceRecord(
+                InstanceRecord.Spec.of(InstanceSpec.of("i", "prod", "app")),
+                "n1",
+                1,
+                List.of(),
+                Map.of(),
+                List.of(),
+                false,
+                Map.of(),
+                false));
+
+        var touched = new ImpactAnalyzer(keyspace, share, workers)
+                .findTouched(List.of(new Coordinate("prod", "app", "default", "f0.properties")), instances);
+
+        assertThat(touched).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(instances);
+        assertThat(share.refused()).as("evictions").isPositive();
+        assertThat(share.used()).isZero();
     }
 
     private void put(String file, String content) {

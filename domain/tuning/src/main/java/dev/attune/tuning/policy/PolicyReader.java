@@ -61,6 +61,16 @@ public final class PolicyReader {
      */
     public List<Policy> read(String text) {
         patternCost = 0;
+        return readPolicies(text);
+    }
+
+    /** Reads released policies without the total limit for patterns, so that those of earlier versions stay in force. */
+    public List<Policy> readStored(String text) {
+        patternCost = Long.MIN_VALUE;
+        return readPolicies(text);
+    }
+
+    private List<Policy> readPolicies(String text) {
         List<Node> documents = documents(text);
         List<Policy> policies = new ArrayList<>();
         for (Node document : documents) policies.add(policy(new Fields(document)));

@@ -14,6 +14,8 @@ import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.signal.Selector;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PolicyReaderTest {
@@ -288,6 +290,18 @@ class PolicyReaderTest {
                 "[&a " + text + ", *a".repeat(30) + "]",
                 "%TAG ! " + text + "\n---\n[" + "!a x, !a [], ".repeat(15) + "]"))
             assertThatThrownBy(() -> PolicyReader.documents(file)).hasMessageContaining("aliases and tags expanded");
+    }
+
+    @Test
+    void storedPolicies_areReadDespiteExpensivePatterns() {
+        String guards = IntStream.range(0, 10)
+                .mapToObj(i -> "{name: g" + i + ", expr: 'last(m{a=~\"" + "\\\\pL".repeat(45) + "\"})'}")
+                .collect(Collectors.joining(","));
+        String text = QUEUE.substring(0, QUEUE.indexOf("guards:")) + "guards: [" + guards + "]";
+        PolicyReader shared = new PolicyReader(new Language());
+
+        assertThat(shared.readStored(text)).hasSize(1);
+        assertThatThrownBy(() -> shared.read(text)).hasMessageContaining("elements in total");
     }
 
     @Test

@@ -38,8 +38,7 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
         if (keep.size() > KEEP_MAX || targets.size() > TARGETS_MAX || label.length() > LABEL_MAX)
             throw new IllegalArgumentException("keep, targets, label: " + keep.size() + ", " + targets.size() + ", "
                     + label.length() + " (expected: <= " + KEEP_MAX + ", " + TARGETS_MAX + ", " + LABEL_MAX + ")");
-        long patternCost = 0;
-        for (String each : keep) patternCost = Selector.parse(each).addCompileCost(patternCost);
+        keep.forEach(Selector::parse);
         targets.forEach((instance, address) -> {
             Names.require("instance", instance);
             requireAddress(address);
@@ -75,7 +74,16 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
         return new SignalSettingsResponse(keep, addresses, label);
     }
 
-    /** Reads what {@link #json} wrote, or what somebody sent; what is wrong is an {@code IllegalArgumentException}. */
+    /** Reads new settings, whose patterns have a total limit that stored settings may exceed. */
+    static SignalSettings parseRequest(JsonNode json) {
+        long patternCost = 0;
+        if (json.path("keep").size() <= KEEP_MAX)
+            for (JsonNode each : json.path("keep"))
+                patternCost = Selector.parse(each.asText()).addCompileCost(patternCost);
+        return of(json);
+    }
+
+    /** Reads what {@link #json} wrote; what is wrong is an {@code IllegalArgumentException}. */
     static SignalSettings of(JsonNode json) {
         json.properties().forEach(each -> {
             if (!List.of("keep", "targets", "label").contains(each.getKey()))

@@ -44,7 +44,7 @@ public final class SignalSettingsRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> put(Request request) {
-        SignalSettings settings = FileRequests.checked(() -> SignalSettings.of(Json.tree(request.body())));
+        SignalSettings settings = FileRequests.checked(() -> SignalSettings.parseRequest(Json.tree(request.body())));
         return signals.put(request.principal(), SignalRoutes.scope(request), settings)
                 .thenApply(revision -> Reply.json(200, settings.json()).revision(revision));
     }

@@ -12,24 +12,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the guards of rollouts. Safe to share between threads. */
 public final class Guards {
-    private @Nullable PolicyReader reader;
+    private @Nullable Language language;
     // A rollout reads the same text for each of its applications, and each retains the selectors.
     private final SoftCache<String, List<GuardSpec>> parsed = new SoftCache<>(8);
 
     /** The guards of a text; what is no list of guards fails with {@code INVALID_ARGUMENT} and the place. */
-    public synchronized List<GuardSpec> read(String text) {
-        PolicyReader made = reader;
-        if (made == null) {
-            // Takes a good part of a second, which a node that judges nothing need not spend.
-            made = new PolicyReader(new Language());
-            reader = made;
-        }
+    public List<GuardSpec> read(String text) {
+
         List<GuardSpec> guards = parsed.get(text);
         if (guards == null) {
-            guards = List.copyOf(made.guards(text));
+            guards = List.copyOf(new PolicyReader(language()).guards(text));
             parsed.put(text, guards);
         }
         return guards;
+    }
+
+    /** Creating it takes a good part of a second, which a node that judges nothing need not spend. */
+    private synchronized Language language() {
+        if (language == null) language = new Language();
+        return language;
     }
 
     /** The series that they read. */

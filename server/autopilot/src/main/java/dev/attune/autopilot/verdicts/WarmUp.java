@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.SignalNode;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.centre.policies.PolicyTexts;
 import dev.attune.centre.rollouts.GuardCheck;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
@@ -54,8 +55,8 @@ public final class WarmUp implements GuardCheck {
 
     @Override
     public CompletableFuture<Void> check(String environment, Collection<String> applications, String text) {
-        guards.read(text);
-        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> all =
+                PolicyTexts.compile(text.length(), () -> guards.read(text)).thenAccept(valid -> {});
         for (String application : applications)
             all = all.thenCompose(done -> check(new SignalScope(environment, application), text));
         return all;

@@ -245,7 +245,7 @@ public final class FileWrites {
                 .thenCompose(all -> {
                     if (!PolicyTexts.isPolicy(snapshot.file())) return CompletableFuture.completedFuture(all);
                     return policyCheck
-                            .check(snapshot, policies.read(snapshot.file(), text.text()), pending)
+                            .check(snapshot, text.text(), pending)
                             .thenApply(done -> all.with(PolicyTexts.noted(snapshot.file())));
                 });
     }

@@ -44,7 +44,12 @@ final class PolicyCheck {
     }
 
     /** Fails with {@code INVALID_ARGUMENT}, the policy and the field. */
-    CompletableFuture<Void> check(FileSnapshot snapshot, List<Policy> policies, PendingFiles pending) {
+    CompletableFuture<Void> check(FileSnapshot snapshot, String text, PendingFiles pending) {
+        return PolicyTexts.compile(text.length(), () -> writes.policies().read(snapshot.file(), text))
+                .thenCompose(policies -> check(snapshot, policies, pending));
+    }
+
+    private CompletableFuture<Void> check(FileSnapshot snapshot, List<Policy> policies, PendingFiles pending) {
         Coordinate file = snapshot.file();
         return files.of(file.environment(), file.application(), file.cluster(), snapshot.level())
                 .thenCompose(found -> {

@@ -13,6 +13,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.tuning.policy.Policy;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Texts of releases, and the policies in them, read once: releases never change. Safe for all threads. */
@@ -60,16 +61,21 @@ public final class PolicyCache {
         Bytes key = FileKeys.release(file, number);
         Page known = pages.get(key);
         if (known != null) return CompletableFuture.completedFuture(known);
-        return release(file, number).thenApply(release -> {
-            Page page;
-            try {
-                page = new Page(texts.read(file, Documents.decode(release.text())), release, "");
-            } catch (AttuneException e) {
-                // It was checked when it was released, by a member of another version.
-                page = new Page(List.of(), release, String.valueOf(e.getMessage()));
-            }
-            pages.put(key, page);
-            return page;
-        });
+        return release(file, number)
+                .thenCompose(release -> PolicyTexts.compile(release.text().size(), () -> {
+                    // An earlier request in the queue may have compiled it.
+                    Page page = Objects.requireNonNullElseGet(pages.get(key), () -> compile(file, release));
+                    pages.put(key, page);
+                    return page;
+                }));
+    }
+
+    private Page compile(Coordinate file, Release release) {
+        try {
+            return new Page(texts.readStored(file, Documents.decode(release.text())), release, "");
+        } catch (AttuneException e) {
+            // It was checked when it was released, by a member of another version.
+            return new Page(List.of(), release, String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.centre.policies;
 
+import dev.attune.http.memory.LargeWork;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -14,6 +15,8 @@ import dev.attune.tuning.policy.PolicyReader;
 import dev.attune.tuning.signal.Steps;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,8 @@ public final class PolicyTexts {
 
     private static final String SOURCES = "tune/source/";
     private static final String ANY_NAMESPACE = "default";
+    // How much slower compiling is than parsing a file of the same size.
+    private static final long COMPILE_WEIGHT = 32;
 
     private final Object lock = new Object();
     private final Steps steps;
@@ -57,7 +62,15 @@ public final class PolicyTexts {
      * @throws AttuneException {@code INVALID_ARGUMENT} with the place of the first mistake
      */
     public List<Policy> read(Coordinate file, String text) {
-        List<Policy> policies = new PolicyReader(language(), steps).read(text);
+        return checkMetadata(file, new PolicyReader(language(), steps).read(text));
+    }
+
+    /** Reads a released text; see {@link PolicyReader#readStored}. */
+    List<Policy> readStored(Coordinate file, String text) {
+        return checkMetadata(file, new PolicyReader(language(), steps).readStored(text));
+    }
+
+    private static List<Policy> checkMetadata(Coordinate file, List<Policy> policies) {
         TreeSet<String> names = new TreeSet<>();
         for (Policy each : policies) {
             Policy.Metadata metadata = each.metadata();
@@ -72,6 +85,12 @@ public final class PolicyTexts {
                 throw invalid("metadata.name: " + metadata.name() + " twice (expected: once in a file)");
         }
         return policies;
+    }
+
+    /** Runs a compilation of policies or guards. A long text can take seconds, so it is compiled as large work. */
+    public static <T> CompletableFuture<T> compile(int length, Supplier<T> compilation) {
+        return CompletableFuture.supplyAsync(
+                compilation, LargeWork.executorFor(COMPILE_WEIGHT * length, Runnable::run));
     }
 
     /** What is written with every release of such a file. */

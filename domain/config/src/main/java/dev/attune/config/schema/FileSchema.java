@@ -1,7 +1,6 @@
 package dev.attune.config.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import com.networknt.schema.DefaultJsonMetaSchemaFactory;
 import com.networknt.schema.InputFormat;
@@ -80,6 +79,7 @@ public final class FileSchema {
      * @throws InvalidDocumentException as {@link #of(String, Bytes)} does
      */
     public static FileSchema of(Document document) {
+        SchemaBudget.resetMatchSteps();
         try {
             JsonNode node = document.tree();
             Set<ValidationMessage> problems = META.apply(meta -> meta.validate(document.text(), InputFormat.JSON));
@@ -102,6 +102,7 @@ public final class FileSchema {
     public void check(Document document) {
         Format format = document.format();
         if (!format.hasKeys()) return;
+        SchemaBudget.resetMatchSteps();
         boolean imports = hasImports(document);
         document.trees().forEach((reader, tree) -> {
             Set<ValidationMessage> problems = validate(tree, isUntyped(document));
@@ -134,6 +135,7 @@ public final class FileSchema {
     private Map<List<String>, ValidationMessage> findViolations(List<Document> layers) {
         Map<List<String>, ValidationMessage> found = new LinkedHashMap<>();
         long characters = 0;
+        SchemaBudget.resetMatchSteps();
         for (JsonNode tree : Document.mergeTrees(layers))
             for (ValidationMessage each : validate(tree, layers.stream().anyMatch(FileSchema::isUntyped))) {
                 String value = each.getInstanceNode() == null
@@ -189,11 +191,7 @@ public final class FileSchema {
                                                 : each)
                                         .toArray()))
                 .preloadJsonSchema(false)
-                .regularExpressionFactory(regex -> {
-                    SchemaBudget.countPattern(regex);
-                    Pattern pattern = Pattern.compile(regex);
-                    return value -> pattern.matcher(value).find();
-                })
+                .regularExpressionFactory(SchemaBudget::compilePattern)
                 .build();
     }
 

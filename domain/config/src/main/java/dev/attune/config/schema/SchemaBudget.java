@@ -1,7 +1,9 @@
 package dev.attune.config.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.re2j.Pattern;
 import com.networknt.schema.JsonSchemaException;
+import com.networknt.schema.regex.RegularExpression;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.model.text.RegexSize;
 import java.util.function.Supplier;
@@ -15,6 +17,12 @@ final class SchemaBudget {
     private static final int SUBSCHEMA_BYTES = 250;
     private static final int INSTRUCTION_BYTES = 80;
     private static final ThreadLocal<Long> USED = ThreadLocal.withInitial(() -> 0L);
+
+    private static final int MATCH_STEPS_MAX = 200_000_000;
+    private static final ThreadLocal<Long> MATCH_STEPS = ThreadLocal.withInitial(() -> 0L);
+    // A pattern such as ^[a-z]{1,1000}$ has many instructions, but only one way to match each character.
+    private static final Pattern LENGTH_CHECK =
+            Pattern.compile("\\^(?:\\.|\\\\[dDsSwW]|\\[[^\\[\\]]+\\])\\{[\\d,]+\\}\\$?");
 
     private SchemaBudget() {}
 
@@ -33,8 +41,25 @@ final class SchemaBudget {
         count(KEYWORD_BYTES + (long) SUBSCHEMA_BYTES * value.size());
     }
 
-    static void countPattern(String pattern) {
-        count(KEYWORD_BYTES + INSTRUCTION_BYTES * RegexSize.estimate(pattern));
+    /** Starts the count of pattern matching for one file, with all its profiles. */
+    static void resetMatchSteps() {
+        MATCH_STEPS.remove();
+    }
+
+    /** Compiles a pattern that counts its worst case before each match: every instruction runs for every character. */
+    static RegularExpression compilePattern(String regex) {
+        long size = RegexSize.estimate(regex);
+        count(KEYWORD_BYTES + INSTRUCTION_BYTES * size);
+        Pattern pattern = Pattern.compile(regex);
+        long stepsEach = 2 + (LENGTH_CHECK.matches(regex) ? 1 : size);
+        return value -> {
+            MATCH_STEPS.set(MATCH_STEPS.get() + stepsEach * (value.length() + 1));
+            if (MATCH_STEPS.get() > MATCH_STEPS_MAX)
+                throw new JsonSchemaException(
+                        "matching its patterns takes more than " + MATCH_STEPS_MAX
+                                + " steps (expected: shorter values, or simpler patterns with maxLength instead of repetition counts)");
+            return pattern.matcher(value).find();
+        };
     }
 
     private static void count(long bytes) {

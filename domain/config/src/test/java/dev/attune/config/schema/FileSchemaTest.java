@@ -197,4 +197,25 @@ final class FileSchemaTest {
     private static FileSchema schema(String text) {
         return FileSchema.of("a.schema.json", Bytes.utf8(text));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@", "{'not': @}", "{'anyOf': [@, {}]}"})
+    void patternSizeTimesValueLength_isLimitedPerFile(String rule) {
+        FileSchema schema = schema(
+                ("{'additionalProperties': " + rule.replace("@", "{'pattern': 'b{1000}'}") + "}").replace('\'', '"'));
+        String value = "a".repeat(60_000);
+
+        assertThatThrownBy(() -> schema.check(Document.read("a.yaml", Bytes.utf8("a: " + value + "\nb: " + value))))
+                .hasMessageContaining("matching its patterns takes more than 200000000 steps");
+    }
+
+    @Test
+    void ordinaryPatterns_matchLargeFilesRepeatedly() {
+        FileSchema schema = schema(
+                "{'additionalProperties': {'items': {'allOf': [{'pattern': '^[a-z]{1,1000}$'}, {'pattern': '^a[a-z]{1,300}'}]}}}"
+                        .replace('\'', '"'));
+        Document file = Document.read("a.yaml", Bytes.utf8("a:\n" + ("- " + "a".repeat(200) + "\n").repeat(1_000)));
+
+        for (int i = 0; i < 2; i++) assertThatCode(() -> schema.check(file)).doesNotThrowAnyException();
+    }
 }

@@ -53,6 +53,8 @@ final class ImportSchemaChecker {
     private final Map<Coordinate, Supplier<Document>> changed = new HashMap<>();
     private final Set<Coordinate> deleted = new HashSet<>();
     private final Set<FileName> consulted = new HashSet<>();
+    // The part of them that the file being checked depends on.
+    private final Set<FileName> dependencies = new HashSet<>();
     private final Set<String> changedApplications = new HashSet<>();
     private final Set<String> clusters = new TreeSet<>();
     private final Set<String> listedApplications = new HashSet<>();
@@ -141,12 +143,21 @@ final class ImportSchemaChecker {
 
     /** The first check lists the applications that are involved, and so finds their overlays. */
     private CompletableFuture<Void> checkOverlays(FileName name, String schemaFile) {
+        dependencies.clear();
         return checkFile(name, schemaFile, Coordinate.DEFAULT_CLUSTER)
                 .thenCompose(done -> runInTurn(
                         clusters.stream()
                                 .filter(cluster -> !cluster.equals(Coordinate.DEFAULT_CLUSTER))
+                                .filter(this::overridesDependency)
                                 .toList(),
                         cluster -> checkFile(name, schemaFile, cluster)));
+    }
+
+    /** Returns false if the instances of an overlay get the same files as those of the default overlay. */
+    private boolean overridesDependency(String cluster) {
+        return dependencies.stream()
+                .map(name -> new Coordinate(environment, name.application(), cluster, name.file()))
+                .anyMatch(file -> pointers.containsKey(file) || changed.containsKey(file));
     }
 
     private CompletableFuture<FileSchema> readSchema(Coordinate file) {
@@ -226,6 +237,7 @@ final class ImportSchemaChecker {
 
         Optional<Coordinate> locate(FileName name) {
             consulted.add(name);
+            dependencies.add(name);
             for (String each : Lookup.order(cluster, "")) {
                 Coordinate file = new Coordinate(environment, name.application(), each, name.file());
                 boolean touched = withChanges && (changed.containsKey(file) || deleted.contains(file));

@@ -1,5 +1,6 @@
 package dev.attune.centre.files;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Principal;
@@ -18,6 +19,7 @@ import dev.attune.store.WatchSpec;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ final class ImportSchemaCheckerTest {
     private static final String IMPORT = "attune.import=base.properties\n";
     private static final String VIOLATION = "own.properties does not match its schema";
 
+    private final AtomicInteger reads = new AtomicInteger();
     private final StoreKeyspace keyspace = new StoreKeyspace();
     private final FileService files = new FileService(new FileWrites(keyspace, Clock.systemUTC()));
 
@@ -73,6 +76,19 @@ final class ImportSchemaCheckerTest {
         deleteOverlay("base.properties");
     }
 
+    @Test
+    void overlaysOfUnrelatedFiles_causeNoChecks() {
+        for (int i = 0; i < 100; i++) put(files, "c" + i, "other.properties", "a=1");
+
+        put(
+                new FileService(new FileWrites(runBeforeWrites(() -> {}), Clock.systemUTC())),
+                "default",
+                "base.properties",
+                "max=3");
+
+        assertThat(reads).hasValueLessThan(100);
+    }
+
     private Keyspace runBeforeWrites(Runnable other) {
         return new Keyspace() {
             @Override
@@ -82,6 +98,7 @@ final class ImportSchemaCheckerTest {
 
             @Override
             public CompletableFuture<CommandResult> read(Operation operation, ReadLevel level) {
+                reads.incrementAndGet();
                 return keyspace.read(operation, level);
             }
 

@@ -4,13 +4,13 @@ import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.memory.SoftCache;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,44 +19,59 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Finds the rollouts of a file. A timeline needs them for thousands of files, and a rollout can name as many, so the records of an
- * environment are decoded only when one of them has changed. Thread-safe.
+ * environment are decoded only when one of them has changed. Older rollouts that have ended are omitted once newer ones name too many
+ * files. Thread-safe.
  */
-final class RolloutIndexCache {
+public final class RolloutIndexCache {
     private static final int ENVIRONMENTS_MAX = 16;
+    private static final int ENDED_FILES_MAX = 50_000;
 
     private final SoftCache<String, Index> indexes = new SoftCache<>(ENVIRONMENTS_MAX);
 
     /** @param versions the keys and revisions of the records */
-    private record Index(
-            List<KeyValue> versions, CompletableFuture<Map<Coordinate, Map<Long, RolloutRecord>>> byFile) {}
+    private record Index(List<KeyValue> versions, CompletableFuture<DecodedRollouts> decoded) {}
 
     /** Completes with the file's rollouts by the release that each one delivers. */
     CompletableFuture<Map<Long, RolloutRecord>> find(KeyspaceClient reads, Coordinate file, ReadLevel level) {
-        KeyRange records = RolloutKeys.records(file.environment());
-        return reads.found(Operation.Range.of(records).withView(Operation.View.KEYS_ONLY), level)
-                .thenCompose(found -> {
-                    Index index = indexes.get(file.environment());
-                    if (index == null
-                            || index.byFile.isCompletedExceptionally()
-                            || !index.versions.equals(found.keyValues())) {
-                        index = new Index(
-                                found.keyValues(),
-                                reads.range(records, ReadLevel.atLeast(found.revision()))
-                                        .thenApply(RolloutIndexCache::decode));
-                        indexes.put(file.environment(), index);
-                    }
-                    return index.byFile;
-                })
-                .thenApply(byFile -> byFile.getOrDefault(file, Map.of()));
+        return read(reads, file.environment(), level).thenApply(all -> all.byFile.getOrDefault(file, Map.of()));
     }
 
-    private static Map<Coordinate, Map<Long, RolloutRecord>> decode(List<KeyValue> records) {
-        Map<Coordinate, Map<Long, RolloutRecord>> byFile = new HashMap<>();
-        for (KeyValue each : records) {
-            RolloutRecord record = RolloutRecordCodec.decodeRecord(each.value());
+    /** Completes with the rollouts of an environment, newest first. */
+    public CompletableFuture<List<RolloutRecord>> list(KeyspaceClient reads, String environment, ReadLevel level) {
+        return read(reads, environment, level).thenApply(all -> List.copyOf(all.records));
+    }
+
+    private CompletableFuture<DecodedRollouts> read(KeyspaceClient reads, String environment, ReadLevel level) {
+        Operation.Range records = Operation.Range.of(RolloutKeys.records(environment));
+        return reads.found(records.withView(Operation.View.KEYS_ONLY), level).thenCompose(found -> {
+            Index index = indexes.get(environment);
+            if (index == null
+                    || index.decoded.isCompletedExceptionally()
+                    || !index.versions.equals(found.keyValues())) {
+                DecodedRollouts all = new DecodedRollouts();
+                index = new Index(
+                        found.keyValues(),
+                        RolloutScanner.scan(reads, records, all::add).thenApply(done -> all));
+                indexes.put(environment, index);
+            }
+            return index.decoded;
+        });
+    }
+
+    private static final class DecodedRollouts {
+        private final List<RolloutRecord> records = new ArrayList<>();
+        private final Map<Coordinate, Map<Long, RolloutRecord>> byFile = new HashMap<>();
+        private int endedFiles;
+
+        void add(KeyValue stored) {
+            RolloutRecord record = RolloutRecordCodec.decodeRecord(stored.value());
+            if (record.phase().isEnd()) {
+                endedFiles += record.plan().files().size();
+                if (endedFiles > ENDED_FILES_MAX) return;
+            }
+            records.add(record);
             for (FileMove move : record.plan().files())
-                byFile.computeIfAbsent(move.file(), file -> new TreeMap<>()).put(move.after(), record);
+                byFile.computeIfAbsent(move.file(), file -> new TreeMap<>()).putIfAbsent(move.after(), record);
         }
-        return byFile;
     }
 }

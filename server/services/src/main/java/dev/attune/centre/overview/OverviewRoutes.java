@@ -11,6 +11,7 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.http.memory.Reservation;
 import dev.attune.rollout.record.RolloutRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,10 +41,12 @@ public final class OverviewRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> waiting(Request request) {
-        return attention.of(request.principal()).thenApply(seen -> Reply.json(200, toResponse(seen)));
+        return attention
+                .of(request.principal())
+                .thenApply(seen -> Reply.json(200, toResponse(seen, request.responseMemory())));
     }
 
-    private static OverviewResponse toResponse(OverviewService.Seen seen) {
+    private static OverviewResponse toResponse(OverviewService.Seen seen, Reservation held) {
         List<OverviewResponse.Environment> environments = new ArrayList<>();
         List<RolloutRecord> rollouts = new ArrayList<>();
         List<OverviewResponse.OpenChange> changes = new ArrayList<>();
@@ -59,19 +62,21 @@ public final class OverviewRoutes implements Routes {
                 rejections.add(new OverviewResponse.RejectedRelease(
                         each.name(), one.application(), one.file(), one.release(), one.instances(), one.reason()));
         }
-        var active = rollouts.stream()
-                .filter(each -> !each.phase().isEnd())
-                .map(RolloutJson::record)
-                .toList();
+        var active = rollouts.stream().filter(each -> !each.phase().isEnd());
         var latest = rollouts.stream()
                 .filter(each -> each.phase().isEnd())
                 .sorted(Comparator.comparingLong(
                                 (RolloutRecord each) -> each.times().createdMillis())
                         .reversed())
-                .limit(LATEST)
-                .map(RolloutJson::record)
-                .toList();
+                .limit(LATEST);
         String health = seen.cluster().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        return new OverviewResponse(health, environments, active, changes, policies, rejections, latest);
+        return new OverviewResponse(
+                health,
+                environments,
+                RolloutJson.toInfos(active, held),
+                changes,
+                policies,
+                rejections,
+                RolloutJson.toInfos(latest, held));
     }
 }

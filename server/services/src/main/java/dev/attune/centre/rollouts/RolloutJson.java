@@ -8,6 +8,7 @@ import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.RolloutInstanceList;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StageAssessment;
+import dev.attune.http.memory.Reservation;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -19,10 +20,25 @@ import dev.attune.rollout.record.RolloutRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Converts rollouts to the records of the REST API. */
 public final class RolloutJson {
+    // The entry of a file in a response, and its JSON.
+    private static final int FILE_BYTES = 400;
+
     private RolloutJson() {}
+
+    /** Returns the rollouts without their targets, after adding their size to the memory that is reserved for the response. */
+    public static List<RolloutInfo> toInfos(Stream<RolloutRecord> records, Reservation held) {
+        List<RolloutRecord> all = records.toList();
+        held.require(held.bytes()
+                + FILE_BYTES
+                        * all.stream()
+                                .mapToLong(each -> each.plan().files().size())
+                                .sum());
+        return all.stream().map(RolloutJson::record).toList();
+    }
 
     /** Returns the rollout without its targets. */
     public static RolloutInfo record(RolloutRecord record) {

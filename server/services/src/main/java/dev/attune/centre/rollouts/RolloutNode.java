@@ -2,6 +2,7 @@ package dev.attune.centre.rollouts;
 
 import dev.attune.centre.concurrent.OrderedExecutor;
 import dev.attune.centre.concurrent.WatchInbox;
+import dev.attune.centre.files.RolloutScanner;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -297,15 +298,14 @@ public final class RolloutNode implements Voters {
     private CompletableFuture<Void> records(Loading loading, int index) {
         if (index == loading.environments.size()) return CompletableFuture.completedFuture(null);
         Operation.Range range = Operation.Range.of(RolloutKeys.records(loading.environments.get(index)));
-        return reads.found(at(loading, range), ReadLevel.STALE).thenCompose(read -> {
-            for (KeyValue each : read.keyValues()) {
-                RolloutRecord record = RolloutRecordCodec.decodeRecord(each.value());
-                if (record.phase().isEnd()) continue;
-                loading.found.add(each);
-                loading.unfinished.add(new RolloutId(record.environment(), record.number()));
-            }
-            return records(loading, index + 1);
-        });
+        int first = loading.found.size();
+        return RolloutScanner.scan(reads, at(loading, range), each -> {
+                    RolloutRecord record = RolloutRecordCodec.decodeRecord(each.value());
+                    if (record.phase().isEnd()) return;
+                    loading.found.add(first, each);
+                    loading.unfinished.add(new RolloutId(record.environment(), record.number()));
+                })
+                .thenCompose(done -> records(loading, index + 1));
     }
 
     private CompletableFuture<Void> targets(Loading loading, int index) {

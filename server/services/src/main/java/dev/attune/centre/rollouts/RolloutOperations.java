@@ -4,6 +4,7 @@ import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.files.ContentFeatures;
 import dev.attune.centre.files.FileBatch;
+import dev.attune.centre.files.RolloutIndexCache;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.notify.delivery.NotificationKeys;
@@ -44,7 +45,6 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +66,7 @@ public final class RolloutOperations {
     private final Clock clock;
     private final TransitionWriter writer;
     private final Around around;
+    private final RolloutIndexCache history = new RolloutIndexCache();
 
     /** Tells when a rollout is moved next; see {@link RolloutNode#moved}. */
     @FunctionalInterface
@@ -354,13 +355,7 @@ public final class RolloutOperations {
 
     /** The rollouts of an environment, newest first. */
     public CompletableFuture<List<RolloutRecord>> list(String environment) {
-        return reads.range(RolloutKeys.records(environment), ReadLevel.LINEARIZABLE)
-                .thenApply(all -> {
-                    List<RolloutRecord> records = new ArrayList<>();
-                    for (KeyValue each : all) records.add(RolloutRecordCodec.decodeRecord(each.value()));
-                    Collections.reverse(records);
-                    return records;
-                });
+        return history.list(reads, environment, ReadLevel.LINEARIZABLE);
     }
 
     /** Connected instances that are concerned and are not asked, because they understand no directives. */

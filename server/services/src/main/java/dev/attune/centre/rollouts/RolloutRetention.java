@@ -17,25 +17,28 @@ final class RolloutRetention {
 
     private static final int AT_ONCE = 10;
 
-    private RolloutRetention() {}
+    private final List<EndedRollout> ended = new ArrayList<>();
+
+    private record EndedRollout(String environment, long number, long endMillis) {}
+
+    /** Adds a rollout of the environment, without retaining its list of files. */
+    void add(RolloutRecord record) {
+        if (record.phase().isEnd())
+            ended.add(new EndedRollout(
+                    record.environment(), record.number(), record.times().phaseMillis()));
+    }
 
     /**
      * What to remove when another rollout has ended: one falls out of each limit with each that ends. By the time of the
      * end and not by number, as a rollout of days runs on while dozens come and go.
-     *
-     * @param all the rollouts of an environment
      */
-    static List<Operation> outdated(List<RolloutRecord> all) {
-        List<RolloutRecord> ended = all.stream()
-                .filter(each -> each.phase().isEnd())
-                .sorted(Comparator.comparingLong(
-                                (RolloutRecord each) -> each.times().phaseMillis())
-                        .thenComparingLong(RolloutRecord::number)
-                        .reversed())
-                .toList();
+    List<Operation> outdated() {
+        ended.sort(Comparator.comparingLong(EndedRollout::endMillis)
+                .thenComparingLong(EndedRollout::number)
+                .reversed());
         List<Operation> deletes = new ArrayList<>();
         if (ended.size() > TARGETS_KEPT) deletes.addAll(details(ended.get(TARGETS_KEPT)));
-        for (RolloutRecord each :
+        for (EndedRollout each :
                 ended.stream().skip(RECORDS_KEPT).limit(AT_ONCE).toList()) {
             deletes.addAll(details(each));
             deletes.add(Operation.Delete.of(RolloutKeys.record(each.environment(), each.number())));
@@ -45,7 +48,7 @@ final class RolloutRetention {
         return deletes;
     }
 
-    private static List<Operation> details(RolloutRecord ended) {
+    private static List<Operation> details(EndedRollout ended) {
         return List.of(
                 new Operation.Delete(RolloutKeys.instances(ended.environment(), ended.number()), false),
                 new Operation.Delete(RolloutKeys.evidence(ended.environment(), ended.number()), false));

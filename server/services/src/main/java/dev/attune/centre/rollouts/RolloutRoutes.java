@@ -129,10 +129,7 @@ public final class RolloutRoutes implements Routes {
         return rollouts.list(request.principal(), environment(request))
                 .thenApply(all -> Reply.json(
                         200,
-                        new RolloutList(all.stream()
-                                .limit(limit)
-                                .map(RolloutJson::record)
-                                .toList())));
+                        new RolloutList(RolloutJson.toInfos(all.stream().limit(limit), request.responseMemory()))));
     }
 
     private CompletableFuture<Reply> get(Request request) {

@@ -1,6 +1,7 @@
 package dev.attune.centre.rollouts;
 
 import dev.attune.centre.audit.Audit;
+import dev.attune.centre.files.RolloutScanner;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.release.Cohort;
@@ -242,11 +243,13 @@ final class TransitionWriter {
 
     /** Forgets the targets of rollouts that ended long ago, and the oldest rollouts altogether. */
     CompletableFuture<Void> forgetOld(RolloutRecord ended) {
-        return reads.range(RolloutKeys.records(ended.environment()), ReadLevel.STALE)
-                .thenCompose(found -> {
-                    List<Operation> deletes = RolloutRetention.outdated(found.stream()
-                            .map(each -> RolloutRecordCodec.decodeRecord(each.value()))
-                            .toList());
+        RolloutRetention retention = new RolloutRetention();
+        return RolloutScanner.scan(
+                        reads,
+                        Operation.Range.of(RolloutKeys.records(ended.environment())),
+                        each -> retention.add(RolloutRecordCodec.decodeRecord(each.value())))
+                .thenCompose(scanned -> {
+                    List<Operation> deletes = retention.outdated();
                     if (deletes.isEmpty()) return CompletableFuture.completedFuture(null);
                     return reads.run(new Operation.Txn(List.of(), deletes, List.of()))
                             .thenAccept(done -> {});

@@ -2,6 +2,10 @@ package dev.attune.centre.rollouts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.centre.files.RolloutIndexCache;
+import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
@@ -12,11 +16,14 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Position;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.RolloutTimestamps;
+import dev.attune.store.Command;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +43,9 @@ final class RolloutRetentionTest {
 
     private static Set<KeyRange> removed(List<RolloutRecord> all) {
         Set<KeyRange> ranges = new HashSet<>();
-        for (Operation each : RolloutRetention.outdated(all)) ranges.add(((Operation.Delete) each).range());
+        RolloutRetention retention = new RolloutRetention();
+        all.forEach(retention::add);
+        for (Operation each : retention.outdated()) ranges.add(((Operation.Delete) each).range());
         return ranges;
     }
 
@@ -73,5 +82,29 @@ final class RolloutRetentionTest {
                         KeyRange.key(RolloutKeys.guards("prod", 1)),
                         RolloutKeys.instances("prod", 1))
                 .doesNotContain(KeyRange.key(RolloutKeys.record("prod", 2)));
+    }
+
+    @Test
+    void listOfLargeRollouts_omitsTheOldestEndedOnes() {
+        List<FileMove> files = IntStream.range(0, RolloutPlan.FILES_MAX)
+                .mapToObj(i -> new FileMove(new Coordinate("prod", "orders", "default", "f" + i), 1, 2))
+                .toList();
+        RolloutPlan plan = new RolloutPlan(files, PLAN.strategy(), "ann", "", "", 50);
+        try (StoreKeyspace store = new StoreKeyspace()) {
+            for (int number = 1; number <= 7; number++) {
+                RolloutRecord small = at(number, number == 1 ? Phase.DO_COMMIT : Phase.COMMITTED, number);
+                RolloutRecord large = new RolloutRecord(number, plan, small.at(), false, "", 1, small.times());
+                store.write(new Command.Mutate(
+                                null,
+                                Operation.Put.of(RolloutKeys.record("prod", number), RolloutRecordCodec.encode(large))))
+                        .join();
+            }
+
+            assertThat(new RolloutIndexCache()
+                            .list(new KeyspaceClient(store), "prod", ReadLevel.STALE)
+                            .join())
+                    .extracting(RolloutRecord::number)
+                    .containsExactly(7L, 6L, 5L, 4L, 3L, 1L);
+        }
     }
 }

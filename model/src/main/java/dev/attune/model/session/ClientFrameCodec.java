@@ -46,6 +46,10 @@ public final class ClientFrameCodec {
     private static final int REPORT_WITH_KEYS = 20;
     private static final int OBSERVE = 21;
 
+    private static final int FILE_NAMES_MAX = 10_000;
+    // File states and key statuses of a report. A node stores far fewer, so the others are skipped.
+    private static final int REPORT_ENTRIES_MAX = 20_000;
+
     private ClientFrameCodec() {}
 
     /** Encodes the frame without its length prefix. */
@@ -129,26 +133,33 @@ public final class ClientFrameCodec {
 
     private static ClientFrame subscribe(long id, Decoder in, boolean votes, boolean asWritten) {
         InstanceSpec instance = ConfigCodec.readInstance(in);
-        int count = in.count(1);
-        List<String> files = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) files.add(in.text());
+        List<String> files = readNames(in, "files", FILE_NAMES_MAX);
         return new ClientFrame.Subscribe(id, instance, files, in.varint(), in.varint(), votes, asWritten);
     }
 
     private static ClientFrame report(long id, Decoder in, boolean withKeys) {
         int fileCount = in.count(4);
-        List<ClientFrame.FileState> files = new ArrayList<>(fileCount);
-        for (int i = 0; i < fileCount; i++)
-            files.add(new ClientFrame.FileState(
+        List<ClientFrame.FileState> files = new ArrayList<>();
+        int entries = 0;
+        for (int i = 0; i < fileCount; i++) {
+            ClientFrame.FileState state = new ClientFrame.FileState(
                     in.text(),
                     in.varint(),
                     in.bool(),
                     in.text(),
-                    withKeys && in.bool() ? KeyReportCodec.read(in) : null));
-        int keyCount = in.count(1);
-        List<String> keys = new ArrayList<>(keyCount);
-        for (int i = 0; i < keyCount; i++) keys.add(in.text());
-        return new ClientFrame.Report(id, files, keys);
+                    withKeys && in.bool() ? KeyReportCodec.read(in) : null);
+            entries += 1 + (state.keys() == null ? 0 : state.keys().all().size());
+            if (entries <= REPORT_ENTRIES_MAX) files.add(state);
+        }
+        return new ClientFrame.Report(id, files, readNames(in, "readKeys", ClientFrame.Report.KEYS_MAX));
+    }
+
+    private static List<String> readNames(Decoder in, String field, int max) {
+        int count = in.count(1);
+        if (count > max) throw new MalformedException(field + ": " + count + " (expected: <= " + max + ")");
+        List<String> names = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) names.add(in.text());
+        return names;
     }
 
     private static Coordinate coordinate(Decoder in) {

@@ -3,6 +3,9 @@ package dev.attune.facades;
 import dev.attune.access.Principal;
 import dev.attune.centre.instances.InstanceRegistry;
 import dev.attune.centre.subscribe.Follower;
+import dev.attune.http.memory.HeapSizes;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
@@ -17,6 +20,12 @@ import java.util.TreeSet;
 
 /** A client of one application, as the list of instances shows it. Callable from any thread. */
 public final class ListedInstance {
+    private static final int FILES_MAX = 1_000;
+    private static final int FIXED_BYTES = 1_024;
+    private static final int FILE_BYTES = 256;
+
+    private final MemoryShare memory;
+    private final Reservation held;
     private final InstanceRegistry instances;
     private final Principal caller;
     private final InstanceSpec spec;
@@ -26,21 +35,41 @@ public final class ListedInstance {
     private Follower entry = Follower.NOBODY;
     private boolean gone;
 
-    public ListedInstance(InstanceRegistry instances, Principal caller, InstanceSpec spec) {
+    public ListedInstance(InstanceRegistry instances, MemoryShare memory, Principal caller, InstanceSpec spec) {
         this.instances = instances;
         this.caller = caller;
         this.spec = spec;
+        this.memory = memory;
+        this.held = memory.reservation();
+        gone = !reserve(FIXED_BYTES + HeapSizes.estimate(spec.labels()));
+    }
+
+    private boolean reserve(long more) {
+        return memory.admitOptional(more) && held.tryResize(held.bytes() + more);
+    }
+
+    /** Returns false after {@link #left}, or if the node had no memory to list this client. The client is still served. */
+    public synchronized boolean isListed() {
+        return !gone;
     }
 
     /** It asks for these files too. */
     public synchronized void asks(Collection<String> more) {
-        if (gone || !files.addAll(more)) return;
+        if (gone) return;
+        int before = files.size();
+        for (String file : more)
+            if (files.size() < FILES_MAX && !files.contains(file) && reserve(FILE_BYTES + HeapSizes.estimate(file)))
+                files.add(file);
+        if (files.size() == before) return;
         // The list says what an instance asks for, so a further file makes a new entry.
         entry.left();
         entry = Follower.NOBODY;
         try {
-            entry = instances.follows(caller, spec, Set.copyOf(files));
-            given.values().forEach(entry::offered);
+            entry = instances.follows(caller, spec, new TreeSet<>(files));
+            List<FileContent> all = given.values().stream()
+                    .flatMap(each -> each.files().stream())
+                    .toList();
+            if (!all.isEmpty()) entry.offered(new ConfigUpdate(0, true, all, List.of()));
         } catch (AttuneException e) {
             // Whoever may not see an application is not listed there. Its question is refused elsewhere.
         }
@@ -48,10 +77,11 @@ public final class ListedInstance {
 
     /** It was given what an update has of this file, and keeps what it has of others. */
     public synchronized void given(String file, ConfigUpdate update) {
+        asks(Set.of(file));
+        if (!files.contains(file)) return;
         ConfigUpdate one = summarize(file, update);
         given.put(file, one);
-        if (files.contains(file)) entry.offered(one);
-        else asks(Set.of(file));
+        entry.offered(one);
     }
 
     /** Returns which release of one file an update has, without the content. */
@@ -70,6 +100,7 @@ public final class ListedInstance {
 
     public synchronized void left() {
         gone = true;
+        held.close();
         entry.left();
     }
 }

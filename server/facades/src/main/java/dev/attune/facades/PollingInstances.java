@@ -1,9 +1,10 @@
 package dev.attune.facades;
 
 import dev.attune.access.Principal;
+import dev.attune.centre.facade.Services;
 import dev.attune.centre.instances.InstanceRegistry;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.config.InstanceSpec;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,32 +14,34 @@ import java.util.concurrent.ConcurrentHashMap;
  * from any thread.
  */
 public final class PollingInstances {
-    /** More are served and not listed. */
-    private static final int LISTED_MAX = 100_000;
 
     private final InstanceRegistry registry;
+    private final MemoryShare memory;
     private final long silentNanosMax;
     private final Map<InstanceSpec, Polling> all = new ConcurrentHashMap<>();
 
     private record Polling(ListedInstance listed, long askedNanos) {}
 
     /** @param silentMax longer than instances of this protocol leave between two questions */
-    public PollingInstances(InstanceRegistry registry, Vertx vertx, Duration silentMax) {
-        this.registry = registry;
+    public PollingInstances(Services services, Duration silentMax) {
+        this.registry = services.instances();
+        this.memory = services.streams().memory().instances();
         this.silentNanosMax = silentMax.toNanos();
-        vertx.setPeriodic(Math.max(1, silentMax.toMillis() / 4), tick -> forgetSilent());
+        services.vertx().setPeriodic(Math.max(1, silentMax.toMillis() / 4), tick -> forgetSilent());
     }
 
     /** The instance that asks just now. */
     public ListedInstance asks(Principal caller, InstanceSpec spec) {
-        if (all.size() >= LISTED_MAX && !all.containsKey(spec))
-            return new ListedInstance(InstanceRegistry.NONE, caller, spec);
-        return all.compute(
-                        spec,
-                        (same, known) -> new Polling(
-                                known == null ? new ListedInstance(registry, caller, spec) : known.listed,
-                                System.nanoTime()))
-                .listed;
+        Polling polling = all.compute(
+                spec,
+                (same, known) -> new Polling(known == null ? create(caller, spec) : known.listed, System.nanoTime()));
+        if (!polling.listed.isListed()) all.remove(spec, polling);
+        return polling.listed;
+    }
+
+    /** Returns an instance that does not expire. The caller must call {@link ListedInstance#left}. */
+    public ListedInstance create(Principal caller, InstanceSpec spec) {
+        return new ListedInstance(registry, memory, caller, spec);
     }
 
     private void forgetSilent() {

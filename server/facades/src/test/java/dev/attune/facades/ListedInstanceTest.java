@@ -1,8 +1,11 @@
 package dev.attune.facades;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.centre.instances.InstanceRegistry;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
@@ -14,8 +17,11 @@ import org.junit.jupiter.api.Test;
 final class ListedInstanceTest {
     @Test
     void listedInstance_doesNotRetainTheContentThatItWasSent() {
-        ListedInstance listed =
-                new ListedInstance(InstanceRegistry.NONE, RunningFacade.ADMIN, InstanceSpec.of("i1", "prod", "orders"));
+        ListedInstance listed = new ListedInstance(
+                InstanceRegistry.NONE,
+                MemoryBudget.ofHeap().instances(),
+                RunningFacade.ADMIN,
+                InstanceSpec.of("i1", "prod", "orders"));
 
         WeakReference<Bytes> content = sendFile(listed);
 
@@ -24,6 +30,19 @@ final class ListedInstanceTest {
             return content.refersTo(null);
         });
         listed.left();
+    }
+
+    @Test
+    void clientThatDoesNotFit_isNotListed() {
+        MemoryShare memory = new MemoryShare("instances", () -> 10_000);
+        InstanceSpec spec = InstanceSpec.of("i1", "prod", "orders");
+        ListedInstance first = new ListedInstance(InstanceRegistry.NONE, memory, RunningFacade.ADMIN, spec);
+        for (int i = 0; i < 100; i++) first.asks(List.of("f" + i));
+
+        assertThat(new ListedInstance(InstanceRegistry.NONE, memory, RunningFacade.ADMIN, spec).isListed())
+                .isFalse();
+        first.left();
+        assertThat(memory.used()).isZero();
     }
 
     private static WeakReference<Bytes> sendFile(ListedInstance listed) {

@@ -110,6 +110,11 @@ public final class HttpListener implements AutoCloseable {
         raw.pause();
         raw.response().exceptionHandler(gone -> {});
         raw.exceptionHandler(gone -> {});
+        Reply oversized = HeaderMeter.checkFieldCount(raw);
+        if (oversized != null) {
+            refuse(raw, oversized);
+            return;
+        }
         if (table.cors().addHeaders(raw)) {
             replies.refuse(raw, Reply.empty(204));
             return;
@@ -179,6 +184,7 @@ public final class HttpListener implements AutoCloseable {
                 body -> run(
                         raw,
                         held,
+                        HeaderMeter.estimate(raw, query.size()),
                         new Request(
                                 principal,
                                 found,
@@ -197,7 +203,13 @@ public final class HttpListener implements AutoCloseable {
         return lines.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", lines));
     }
 
-    private void run(HttpServerRequest raw, Reservation body, Request request) {
+    private void run(HttpServerRequest raw, Reservation body, long headerBytes, Request request) {
+        Reservation headers = streams.memory().requests().reservation();
+        if (!headers.tryResize(headerBytes)) {
+            body.close();
+            fail(raw, streams.memory().requests().refusal());
+            return;
+        }
         if (raw.response().closed()) request.abandon();
         else raw.response().closeHandler(gone -> request.abandon());
         CompletableFuture<RequestRunner.Counted> handled = runner.run(request);
@@ -206,11 +218,15 @@ public final class HttpListener implements AutoCloseable {
         onLoop(
                 Http2Upgrade.whenDone(raw, handled),
                 failure -> {
+                    headers.close();
                     handled.thenAccept(unsent -> unsent.release().run());
                     fail(raw, failure);
                 },
                 counted -> replies.send(raw, request.principal(), counted.reply())
-                        .onComplete(sent -> counted.release().run()));
+                        .onComplete(sent -> {
+                            headers.close();
+                            counted.release().run();
+                        }));
     }
 
     private void fail(HttpServerRequest raw, Throwable failure) {

@@ -240,6 +240,28 @@ class RequestMemoryTest {
         awaitAllReleased();
     }
 
+    @Test
+    void largeHeaders_countUntilTheResponseEndsOrTheClientDisconnects() throws IOException {
+        String headers = " HTTP/1.1\nHost: h\nCookie: " + "x".repeat(12_000) + "\n\n";
+        try (Wire wire = running.connect()) {
+            wire.send("GET /large" + headers);
+            wire.through("xend");
+            awaitAllReleased();
+            wire.send("GET /events" + headers);
+            wire.head();
+            assertThat(memory.requests().used()).isGreaterThan(8_000);
+        }
+        awaitAllReleased();
+    }
+
+    @Test
+    void tooManyHeaderFields_areRefused() throws IOException {
+        try (Wire wire = running.connect()) {
+            wire.send("GET /large HTTP/1.1\nHost: h\n" + "a: b\n".repeat(200) + "\n");
+            assertThat(wire.head()).startsWith("HTTP/1.1 431");
+        }
+    }
+
     private String get(String path, String until) throws IOException {
         try (Wire wire = running.connect()) {
             wire.send("GET " + path + " HTTP/1.1\nHost: h\n\n");

@@ -51,7 +51,7 @@ public final class Apollo implements ForeignProtocol {
                         environment,
                         NodeAddresses.parse(settings.getOrDefault(NodeAddresses.SETTING, "")),
                         new NotificationPoll.Dependencies(namespaces, services.vertx(), services.streams(), HOLD),
-                        new PollingInstances(services.instances(), services.vertx(), SILENT_MAX))
+                        new PollingInstances(services, SILENT_MAX))
                 .mount(table);
         // Access keys do not protect this API, so it must not fall back to the listener's anonymous token.
         Credential token = (request, authorizer) -> {

@@ -9,6 +9,8 @@ import dev.attune.http.Json;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.grpc.GrpcCall;
 import dev.attune.http.grpc.GrpcMethod;
+import dev.attune.http.memory.HeapSizes;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class ConnectedClient implements GrpcMethod.Inbound {
     private static final int LISTENS_MAX = 10_000;
     private static final int PUSHES_MAX = 3;
+    // In addition to the subscription, which a file that the caller may not read does not have.
+    private static final int LISTEN_BYTES = 512;
+    private static final int MD5_LENGTH = 32;
     private static final String LABEL_PREFIX = "app_";
     // Clients wait three seconds for the answer.
     private static final long LOOK_MILLIS_MAX = 2_000;
@@ -43,6 +48,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
     private final LiveStreams streams;
     private final InstanceRegistry instances;
     private final Map<HttpConnection, ConnectedClient> clients;
+    private final Reservation held;
     private volatile NacosCaller client = new NacosCaller("", Map.of());
     // All below: under this object's lock.
     private final Map<ConfigKey, Listen> listens = new HashMap<>();
@@ -67,6 +73,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         this.streams = streams;
         this.instances = instances;
         this.clients = clients;
+        this.held = streams.memory().subscriptions().reservation();
     }
 
     @Override
@@ -88,6 +95,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         labels.put("client", told.text("clientVersion"));
         String address = String.valueOf(call.connection().remoteAddress().hostAddress());
         client = new NacosCaller(told.address().isEmpty() ? address : told.address(), labels);
+        reserve(0);
         clients.put(call.connection(), this);
         // A client that offers abilities goes away unless it is told which of them are used: none.
         if (told.body().path("abilityTable").isObject()) {
@@ -95,6 +103,11 @@ final class ConnectedClient implements GrpcMethod.Inbound {
             answer.putObject("abilityTable");
             call.send(NacosMessage.write("SetupAckRequest", answer));
         }
+    }
+
+    /** Counts the labels and the listens, including those about to be added, or fails with {@code OVERLOADED}. */
+    private synchronized void reserve(long added) {
+        held.require(HeapSizes.estimate(client.labels()) + (listens.size() + added) * LISTEN_BYTES);
     }
 
     /** This client, at the address that it reports with a question. */
@@ -124,6 +137,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
             if (listens.size() + added > LISTENS_MAX)
                 throw new AttuneException(
                         ErrorCode.TOO_LARGE, "configListenContexts: more than " + LISTENS_MAX + " on one connection");
+            reserve(added);
             // The stream ends with the rights that it rests on, and the client comes again.
             rights.computeIfAbsent(
                     caller.tokenId(),
@@ -135,12 +149,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
                 Listen one = listens.get(key);
                 if (one == null) {
                     Coordinate file = places.file(key);
-                    one = new Listen(
-                            key,
-                            md5,
-                            file.file(),
-                            listed.computeIfAbsent(
-                                    client.instance(file), spec -> new ListedInstance(instances, caller, spec)));
+                    one = new Listen(key, file.file(), list(caller, client.instance(file)));
                     one.follow(caller, file);
                     listens.put(key, one);
                 }
@@ -156,6 +165,13 @@ final class ConnectedClient implements GrpcMethod.Inbound {
                         .toList());
     }
 
+    private ListedInstance list(Principal caller, InstanceSpec spec) {
+        ListedInstance entry = listed.computeIfAbsent(
+                spec, absent -> new ListedInstance(instances, streams.memory().instances(), caller, spec));
+        if (!entry.isListed()) listed.remove(spec);
+        return entry;
+    }
+
     /** Listens to these no longer. */
     synchronized void ignore(Collection<ConfigKey> keys) {
         for (ConfigKey key : keys) {
@@ -163,6 +179,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
             if (one != null) one.close();
             unconfirmed.remove(key);
         }
+        reserve(0);
     }
 
     private synchronized void push(PushMessages.PushMessage told, int times) {
@@ -202,6 +219,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         clients.remove(call.connection(), this);
         synchronized (this) {
             over = true;
+            held.close();
             listens.values().forEach(Listen::close);
             listens.clear();
             unconfirmed.clear();
@@ -220,13 +238,12 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         private final CompletableFuture<Void> known = new CompletableFuture<>();
         private @Nullable Runnable closeWatch;
         // All below: under this object's lock.
-        private String has;
+        private String has = "";
         private @Nullable String served;
         private boolean answered;
 
-        Listen(ConfigKey key, String has, String file, ListedInstance entry) {
+        Listen(ConfigKey key, String file, ListedInstance entry) {
             this.key = key;
-            this.has = has;
             this.file = file;
             this.entry = entry;
         }
@@ -242,7 +259,8 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         }
 
         synchronized void has(String md5) {
-            has = md5;
+            // A longer text matches no MD5, even when it is truncated.
+            has = md5.substring(0, Math.min(md5.length(), MD5_LENGTH + 1));
         }
 
         /** Whether the client would get something else than it has; from then on it is pushed what changes. */

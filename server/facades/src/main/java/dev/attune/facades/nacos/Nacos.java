@@ -69,7 +69,7 @@ public final class Nacos implements ForeignProtocol {
         for (String prefix : List.of("/nacos/v2/", "/nacos/v3/"))
             http.facade(new Facade(name(), prefix, false, Credential.NONE, NacosErrors::rewriteAsResult));
         NacosRouter router = new NacosRouter(http, callers);
-        PollingInstances polling = new PollingInstances(services.instances(), services.vertx(), SILENT_MAX);
+        PollingInstances polling = new PollingInstances(services, SILENT_MAX);
         new NacosConfigRoutes(configs, new LongPolls(listening, places, polling), search).mount(router);
         new NacosHistoryRoutes(files, configs).mount(router);
         new NacosLoginRoutes(Clock.systemUTC()).mount(router);

@@ -1,6 +1,5 @@
 package dev.attune.facades.openfeature;
 
-import dev.attune.centre.instances.InstanceRegistry;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ListedInstance;
@@ -23,7 +22,6 @@ final class FlagFiles {
 
     private final Options options;
     private final FollowedFiles files;
-    private final InstanceRegistry registry;
     private final PollingInstances polling;
 
     private final FlagCache cache;
@@ -38,16 +36,11 @@ final class FlagFiles {
         void failed(AttuneException cause);
     }
 
-    FlagFiles(
-            Options options,
-            FollowedFiles files,
-            InstanceRegistry registry,
-            PollingInstances polling,
-            MemoryShare memory) {
+    FlagFiles(Options options, FollowedFiles files, PollingInstances polling, MemoryShare memory) {
+
         this.cache = new FlagCache(options.bucketing, memory);
         this.options = options;
         this.files = files;
-        this.registry = registry;
         this.polling = polling;
     }
 
@@ -153,8 +146,7 @@ final class FlagFiles {
             for (FlagSelector.Source source : sources) {
                 flags = source.filter(parsed.getOrDefault(source, file).flags());
                 if (flags.names().isEmpty() && !source.equals(sources.get(sources.size() - 1))) continue;
-                listed.computeIfAbsent(
-                        instance(caller, source), spec -> new ListedInstance(registry, caller.principal(), spec));
+                listed.computeIfAbsent(instance(caller, source), spec -> polling.create(caller.principal(), spec));
                 break;
             }
             for (FlagSelector.Source source : sources) {

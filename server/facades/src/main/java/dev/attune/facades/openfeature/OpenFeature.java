@@ -54,8 +54,7 @@ public final class OpenFeature implements ForeignProtocol {
                         Names.require(APPLICATION, settings.getOrDefault(APPLICATION, "")),
                         Bucketing.parse(settings.getOrDefault(Bucketing.SETTING, ""))),
                 new FollowedFiles(services.subscriptions()),
-                services.instances(),
-                new PollingInstances(services.instances(), services.vertx(), SILENT_MAX),
+                new PollingInstances(services, SILENT_MAX),
                 services.streams().memory().files());
         CorsPolicy cors = CorsPolicy.parse(ORIGINS, settings.getOrDefault(ORIGINS, ""));
 

@@ -58,7 +58,7 @@ public final class SpringConfig implements ForeignProtocol {
         new EnvironmentRoutes(
                         environment,
                         new PropertySources(new FollowedFiles(services.subscriptions()), !booleans.equals(NORMALIZED)),
-                        new PollingInstances(services.instances(), services.vertx(), SILENT_MAX))
+                        new PollingInstances(services, SILENT_MAX))
                 .mount(table);
         new EncryptionRoutes(environment, services.files()).mount(table);
         table.add(Route.post("/monitor", Permission.PUBLIC, "monitor", request -> {

@@ -31,6 +31,8 @@ public final class MemoryBudget {
     private final MemoryShare signals;
     private final MemoryShare exports;
     private final MemoryShare scrapes;
+    private final MemoryShare subscriptions;
+    private final MemoryShare instances;
     private final MemoryShare documents;
     private final BulkRequestQueue bulkRequests;
 
@@ -45,8 +47,20 @@ public final class MemoryBudget {
         signals = share("signals", bytes, 15);
         exports = share("exports", bytes, 4);
         scrapes = share("scrapes", bytes, 4);
-        List<MemoryShare> fixed =
-                List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes);
+        subscriptions = share("subscriptions", bytes, 30);
+        instances = share("instances", bytes, 12);
+        List<MemoryShare> fixed = List.of(
+                requests,
+                parsing,
+                writes,
+                responses,
+                files,
+                updates,
+                signals,
+                exports,
+                scrapes,
+                subscriptions,
+                instances);
         documents = new MemoryShare("documents", () -> calculateRemainder(bytes.getAsLong(), fixed));
         bulkRequests = new BulkRequestQueue(bytes);
     }
@@ -117,6 +131,16 @@ public final class MemoryBudget {
         return scrapes;
     }
 
+    /** Open subscriptions and watches, with their labels, file names and keys. */
+    public MemoryShare subscriptions() {
+        return subscriptions;
+    }
+
+    /** The status of connected instances, and the entries that list the clients of compatibility APIs. */
+    public MemoryShare instances() {
+        return instances;
+    }
+
     /** The files that requests parse, and the schemas that they compile. */
     public MemoryShare documents() {
         return documents;
@@ -132,6 +156,18 @@ public final class MemoryBudget {
     }
 
     public List<MemoryShare> shares() {
-        return List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes, documents);
+        return List.of(
+                requests,
+                parsing,
+                writes,
+                responses,
+                files,
+                updates,
+                signals,
+                exports,
+                scrapes,
+                subscriptions,
+                instances,
+                documents);
     }
 }

@@ -126,6 +126,13 @@ public final class MemoryShare {
         return small + large <= max / ALMOST_EMPTY_DIVISOR;
     }
 
+    /** Returns whether optional data fits in three quarters of the share, and counts a refusal if it does not. */
+    public boolean admitOptional(long bytes) {
+        boolean fits = used() + bytes <= limit() - limit() / SMALL_RESERVE_DIVISOR;
+        if (!fits) countRefusal();
+        return fits;
+    }
+
     /** Returns whether there is room for the array; one that is already held needs none. */
     public synchronized boolean hasRoom(byte[] array) {
         return holds(array) || hasRoom(array.length);

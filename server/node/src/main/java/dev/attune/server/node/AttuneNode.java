@@ -151,7 +151,10 @@ public final class AttuneNode implements AutoCloseable {
         vertx = VertxStart.vertx(connections);
         access = new AccessWiring(core, options, clock);
         instanceWiring = new InstanceWiring(
-                core, transport, addresses, new Instances(options.id().value(), clock));
+                core,
+                transport,
+                addresses,
+                new Instances(options.id().value(), clock, core.host().memory()));
         restoredClients = new RestoredClusterClients(core.host()::read, System::nanoTime);
         LiveStreams streams = access.createStreams();
         RouteTable table = new RouteTable();
@@ -302,7 +305,7 @@ public final class AttuneNode implements AutoCloseable {
 
     /** Mounts the raw keys, over REST and gRPC. */
     private KeyService keys(RouteTable table, LiveStreams streams, Audit audit) {
-        KeyService keys = new KeyService(core.keyspace(), core.leases(), audit);
+        KeyService keys = new KeyService(core.keyspace(), core.leases(), audit, streams.memory());
         new KvRoutes(keys).mount(table);
         new WatchRoutes(keys).mount(table);
         new LeaseRoutes(keys).mount(table);

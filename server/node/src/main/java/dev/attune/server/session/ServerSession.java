@@ -15,6 +15,7 @@ import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.subscribe.SubscriptionSink;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
@@ -60,6 +61,7 @@ final class ServerSession implements ClientFrame.Handler {
 
     private static final long OVERLOADED_RETRY_MILLIS = 50;
 
+    private static final int PENDING_READ_BYTES = 768;
     private static final short STATUS_MALFORMED = 1007;
     private static final short STATUS_POLICY = 1008;
     private static final short STATUS_TRY_LATER = 1013;
@@ -76,6 +78,8 @@ final class ServerSession implements ClientFrame.Handler {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final ConcurrentHashMap<Long, Feed> feeds = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Long, SessionInstance> present = new ConcurrentHashMap<>();
+    // The size of the frame that is being handled.
+    private long frameBytes;
     private boolean used;
     private boolean paused;
     private volatile boolean closed;
@@ -171,6 +175,7 @@ final class ServerSession implements ClientFrame.Handler {
         if (in.remaining() > SessionProtocol.CLIENT_FRAME_BYTES_MAX)
             throw new MalformedException("frame: " + in.remaining() + " bytes (expected: <= "
                     + SessionProtocol.CLIENT_FRAME_BYTES_MAX + ")");
+        frameBytes = in.remaining();
         ClientFrameCodec.decode(in).accept(this);
     }
 
@@ -188,7 +193,10 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void read(ClientFrame.Read frame) {
         ReadLevel level = frame.linearizable() ? ReadLevel.LINEARIZABLE : ReadLevel.atLeast(frame.minRevision());
-        call(frame.id(), () -> services.keys().read(principal, frame.operation(), level));
+        // A read holds its request while it waits for the leader or for a revision.
+        long bytes = PENDING_READ_BYTES + frameBytes * MemoryBudget.PARSE_WEIGHT;
+        MemoryShare parsing = services.memory().parsing();
+        call(frame.id(), () -> parsing.during(bytes, () -> services.keys().read(principal, frame.operation(), level)));
     }
 
     @Override
@@ -376,7 +384,9 @@ final class ServerSession implements ClientFrame.Handler {
                     ? instances.follows(principal, spec, wish.files())
                     : instances.joined(principal, spec, wish.files(), frame.votes());
             Voters voters = frame.votes() ? services.fleet().voters() : Voters.NONE;
-            SessionInstance one = new SessionInstance(spec, entry);
+            Reservation waiting = services.memory().subscriptions().reservation();
+            waiting.resize(wish.estimateBytes());
+            SessionInstance one = new SessionInstance(spec, entry, waiting);
             present.put(frame.id(), one);
             Runnable start = () -> one.start(wanted, feed, voters);
             if (throttle.admit(one, frame.resumeAfterRevision() > 0, () -> loop.runOnContext(go -> start.run())))

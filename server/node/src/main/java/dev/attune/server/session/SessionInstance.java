@@ -5,6 +5,7 @@ import dev.attune.centre.rollouts.Voters;
 import dev.attune.centre.subscribe.SharedUpdate;
 import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.subscribe.SubscriptionSink;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.session.ClientFrame;
@@ -15,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class SessionInstance {
     private final InstanceSpec spec;
     private final InstanceRegistry.Entry entry;
+    // Counts the subscription while it waits for its start.
+    private final Reservation waiting;
     private volatile Voters.@Nullable Seat seat;
     private boolean closed;
 
-    SessionInstance(InstanceSpec spec, InstanceRegistry.Entry entry) {
+    SessionInstance(InstanceSpec spec, InstanceRegistry.Entry entry, Reservation waiting) {
+        this.waiting = waiting;
         this.spec = spec;
         this.entry = entry;
     }
@@ -35,6 +39,7 @@ final class SessionInstance {
             if (taken && message instanceof SharedUpdate sent) entry.offered(sent.update());
             return taken;
         });
+        waiting.close();
         // The subscription may have ended during its start.
         if (!closed) seat = voters.joined(spec, started);
         feed.attach(new Feed.Source(started::resume, started::close));
@@ -51,6 +56,7 @@ final class SessionInstance {
 
     synchronized void leave() {
         closed = true;
+        waiting.close();
         entry.left();
         Voters.Seat taken = seat;
         if (taken != null) taken.left();

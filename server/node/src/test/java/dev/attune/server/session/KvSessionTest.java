@@ -10,6 +10,8 @@ import dev.attune.client.kv.TxnResult;
 import dev.attune.client.kv.Watch;
 import dev.attune.client.kv.WatchListener;
 import dev.attune.client.kv.WriteOutcome;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -60,6 +62,19 @@ class KvSessionTest {
 
     private static Bytes b(String text) {
         return Bytes.utf8(text);
+    }
+
+    @Test
+    void read_isRetriedWhileTheNodeHasNoMemoryForItsRequest() {
+        MemoryShare parsing = member.memory().parsing();
+        Reservation full = parsing.reserve(parsing.limit());
+        try (AttuneClient client = client("publisher")) {
+            var read = client.kv().get(b("k".repeat(4_000)));
+            await().until(() -> parsing.refused() > 0);
+            full.close();
+
+            assertThat(read.join()).isEmpty();
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.attune.http.HttpListener;
 import dev.attune.http.HttpOptions;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.RouteTable;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.session.ServerFrame;
@@ -31,6 +32,7 @@ final class SessionMember implements AutoCloseable {
     private final LiveStreams streams = new LiveStreams();
     private final AtomicInteger sessions = new AtomicInteger();
     private final int port;
+    private final MemoryBudget memory;
 
     SessionMember(String clusterId, String memberId, InMemoryKeyspace keyspace, SubscriptionService subscriptions) {
         this(clusterId, memberId, keyspace, subscriptions, HttpOptions.loopback(0));
@@ -71,6 +73,7 @@ final class SessionMember implements AutoCloseable {
                     return new ServerFrame.Hello(clusterId, memberId, "test", 1, 16384);
                 },
                 new FileService(new FileWrites(keyspace, Clock.systemUTC())));
+        memory = services.memory();
         new SessionRoutes(services, subprotocols).mount(table);
         listener = new HttpListener(vertx, table, authorizer, streams);
         port = listener.listen(options).join();
@@ -79,6 +82,10 @@ final class SessionMember implements AutoCloseable {
     /** How many sessions were opened so far. */
     int sessions() {
         return sessions.get();
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     String endpoint() {

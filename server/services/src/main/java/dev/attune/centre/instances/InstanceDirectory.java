@@ -11,7 +11,10 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.config.record.Records;
+import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.wire.Decoder;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -85,7 +89,11 @@ public final class InstanceDirectory implements InstanceReader {
     /** Returns the directory of a single node that evaluates queries on the calling thread. */
     public static InstanceDirectory ofSingleNode(Keyspace keyspace, Clock clock) {
         return new InstanceDirectory(
-                new Instances("n1", clock), InstancePeers.NONE, keyspace, Runnable::run, MemoryBudget.ofHeap());
+                new Instances("n1", clock, MemoryBudget.ofHeap()),
+                InstancePeers.NONE,
+                keyspace,
+                Runnable::run,
+                MemoryBudget.ofHeap());
     }
 
     /** Returns the instances of this node. */
@@ -110,6 +118,7 @@ public final class InstanceDirectory implements InstanceReader {
     /** Runs a query. The level applies to the list of nodes; each node responds with its current state. */
     public <R> CompletableFuture<FleetView<List<Part<R>>>> query(
             Selection selection, InstanceQuery<R> query, ReadLevel level) {
+        ResultMemory memory = new ResultMemory(query);
         return AnnouncedNodes.read(keyspace, selection.scope, level)
                 .thenComposeAsync(
                         announced -> {
@@ -119,11 +128,14 @@ public final class InstanceDirectory implements InstanceReader {
                                 if (announced.holdsLease(node))
                                     calls.put(
                                             node,
-                                            queryNode(node, selection, query).exceptionally(failure -> {
-                                                LOG.debug("event=instances-not-read node={}", node, failure);
-                                                return Optional.empty();
-                                            }));
-                            calls.put(local.node(), queryNode(local.node(), selection, query));
+                                            queryNode(node, selection, query, memory)
+                                                    .exceptionally(failure -> {
+                                                        if (memory.refused)
+                                                            throw new CompletionException(Problems.unwrap(failure));
+                                                        LOG.debug("event=instances-not-read node={}", node, failure);
+                                                        return Optional.empty();
+                                                    }));
+                            calls.put(local.node(), queryNode(local.node(), selection, query, memory));
                             return CompletableFuture.allOf(calls.values().toArray(CompletableFuture[]::new))
                                     .thenCombine(
                                             evaluate(selection, query, announced.decodeRecordsOfOlderNodes()),
@@ -138,27 +150,29 @@ public final class InstanceDirectory implements InstanceReader {
                                                 return announced.toView(parts, responses, others);
                                             });
                         },
-                        workers);
+                        workers)
+                .whenComplete((done, failure) -> memory.held.close());
     }
 
     private <R> CompletableFuture<Optional<NodeResult<R>>> queryNode(
-            String node, Selection selection, InstanceQuery<R> query) {
+            String node, Selection selection, InstanceQuery<R> query, ResultMemory memory) {
         SliceRequest first =
                 new SliceRequest(selection, query, Instances.Cursor.startOf(selection.scope), SLICE_INSTANCES);
-        return querySlices(node, first, query, new ArrayList<>()).thenApply(Optional::of);
+        return querySlices(node, first, query, new ArrayList<>(), memory).thenApply(Optional::of);
     }
 
     private <R> CompletableFuture<NodeResult<R>> querySlices(
-            String node, SliceRequest request, InstanceQuery<R> query, List<Part<R>> parts) {
+            String node, SliceRequest request, InstanceQuery<R> query, List<Part<R>> parts, ResultMemory memory) {
         CompletableFuture<SliceResult<R>> call = node.equals(local.node())
                 ? evaluateSlice(request, query, request.limit)
-                : peers.call(node, Records.write(request)).thenApplyAsync(response -> decode(response, query), workers);
+                : peers.call(node, Records.write(request))
+                        .thenApplyAsync(response -> decode(memory.count(response), query), workers);
         return call.thenCompose(slice -> {
             parts.add(new Part<>(node, slice.result));
             Instances.Cursor next = slice.header.next;
             if (next == null) return completedFuture(new NodeResult<>(slice.header.summary, parts));
             return querySlices(
-                    node, new SliceRequest(request.selection, query, next, slice.header.limit), query, parts);
+                    node, new SliceRequest(request.selection, query, next, slice.header.limit), query, parts, memory);
         });
     }
 
@@ -198,5 +212,28 @@ public final class InstanceDirectory implements InstanceReader {
                 ? completedFuture(records)
                 : impact.findTouched(selection.affectedBy, records);
         return selected.thenApplyAsync(query::evaluate, workers);
+    }
+
+    /** Counts the instance records that other nodes return for one query. Rollouts and policies depend on other queries, which are never refused. */
+    private final class ResultMemory {
+        private static final int DECODED_WEIGHT = 3;
+
+        private final Reservation held = local.memory().responses().reservation();
+        private final boolean hasRecords;
+        private volatile boolean refused;
+
+        ResultMemory(InstanceQuery<?> query) {
+            hasRecords = query instanceof InstanceQuery.Statuses || query instanceof InstanceQuery.Search;
+        }
+
+        synchronized Bytes count(Bytes response) {
+            try {
+                if (hasRecords) InstanceSizes.reserveList(held, held.bytes() + (long) DECODED_WEIGHT * response.size());
+                return response;
+            } catch (AttuneException e) {
+                refused = true;
+                throw e;
+            }
+        }
     }
 }

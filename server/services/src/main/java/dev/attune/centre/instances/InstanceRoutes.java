@@ -8,13 +8,17 @@ import dev.attune.api.instances.InstanceSearchResponse;
 import dev.attune.api.instances.OutcomeResponse;
 import dev.attune.api.instances.UnusedKeyList;
 import dev.attune.centre.files.FileRequests;
+import dev.attune.config.instance.FleetView;
+import dev.attune.config.instance.InstanceRecord;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
 
 /** Who is connected, what a change would touch, and what nobody reads, over HTTP. */
 public final class InstanceRoutes implements Routes {
@@ -70,7 +74,7 @@ public final class InstanceRoutes implements Routes {
                 request.query("after").orElse(""),
                 request.query("limit").isPresent() ? readLimit(request) : Integer.MAX_VALUE);
         return fleet.find(request.principal(), FileRequests.name("environment", request.path("env")), wish)
-                .thenApply(page -> Reply.json(200, InstanceJson.toList(page)));
+                .thenApply(page -> Reply.json(200, InstanceJson.toList(admit(request, page))));
     }
 
     private CompletableFuture<Reply> find(Request request) {
@@ -89,7 +93,20 @@ public final class InstanceRoutes implements Routes {
                 request.query("after").orElse(""),
                 readLimit(request));
         return fleet.find(request.principal(), FileRequests.name("environment", request.path("env")), wish)
-                .thenApply(page -> Reply.json(200, InstanceJson.toResponse(page)));
+                .thenApply(page -> Reply.json(200, InstanceJson.toResponse(admit(request, page))));
+    }
+
+    private static FleetView<InstancePage> admit(Request request, FleetView<InstancePage> page) {
+        admit(request, page.value().instances(), InstanceSizes::estimateStatus);
+        return page;
+    }
+
+    /** Reserves the memory for a response, which repeats the statuses that the instances share. */
+    private static List<InstanceRecord> admit(
+            Request request, List<InstanceRecord> instances, ToLongFunction<InstanceRecord> size) {
+        InstanceSizes.reserveList(
+                request.responseMemory(), instances.stream().mapToLong(size).sum());
+        return instances;
     }
 
     private static int readLimit(Request request) {
@@ -108,7 +125,7 @@ public final class InstanceRoutes implements Routes {
                 .thenApply(touched -> Reply.json(
                         200,
                         new ImpactResponse(
-                                touched.value().stream()
+                                admit(request, touched.value(), InstanceSizes::estimateDescription).stream()
                                         .map(InstanceJson::toInfo)
                                         .toList(),
                                 touched.value().size(),

@@ -3,6 +3,10 @@ package dev.attune.centre.instances;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
+import dev.attune.http.memory.HeapSizes;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
@@ -29,7 +33,8 @@ final class InstanceWriteQueue implements Instances.Listener {
     // Reports wait, and longer in a larger fleet, so that all reports about one release cause one write.
     private static final long REPORT_MILLIS = 400;
     private static final int INSTANCES_PER_MILLI = 4;
-    private static final int REJECTIONS_MAX = 2_000;
+    private static final int REJECTIONS_MAX = 8_000;
+    private static final int REJECTED_FILES_MAX = 40;
     private static final int WRITES_MAX = 100;
     private static final int WRITE_BYTES_MAX = 512 << 10;
 
@@ -40,10 +45,15 @@ final class InstanceWriteQueue implements Instances.Listener {
     private final Map<Long, Bytes> storedKeys = new HashMap<>();
     // An empty value deletes the record.
     private final Map<Bytes, Optional<InstanceRecord>> records = new LinkedHashMap<>();
+    private final Set<SeenRejection> rejections = new HashSet<>();
+    // By connection. A record stays counted after it is written, because every query reads the stored records.
+    private final Map<Long, Reservation> rejectionMemory = new HashMap<>();
     private boolean storesAll;
 
+    private record SeenRejection(Summary application, String cluster, String file, long release) {}
+
     private static final class Summary {
-        final Set<String> rejections = new HashSet<>();
+
         int written;
         long dueMillis = Long.MAX_VALUE;
         int expected;
@@ -62,12 +72,32 @@ final class InstanceWriteQueue implements Instances.Listener {
         if (change == Instances.Change.LEFT) {
             Bytes key = storedKeys.remove(connection);
             if (key != null) records.put(key, Optional.empty());
-        } else if (noteRejections(summary, record) || storesAll) {
-            Bytes key = storedKeys.computeIfAbsent(
-                    connection,
-                    absent -> InstanceRecord.key(record.spec().toSpec(), instances.run() + "-" + connection));
-            records.put(key, Optional.of(record));
+            Reservation held = rejectionMemory.remove(connection);
+            if (held != null) held.close();
+        } else if (storesAll) {
+            store(connection, record);
+        } else {
+            Set<String> files = noteRejections(summary, record);
+            if (!files.isEmpty())
+                storeRejection(connection, record.only(files::contains).withoutReadKeys());
         }
+    }
+
+    private void storeRejection(long connection, InstanceRecord record) {
+        MemoryShare memory = instances.memory().instances();
+        long bytes =
+                MemoryBudget.READ_WEIGHT * (InstanceSizes.estimateStatus(record) + HeapSizes.estimate(record.files()));
+        if (!memory.admitOptional(bytes)) return;
+        rejectionMemory
+                .computeIfAbsent(connection, absent -> memory.reservation())
+                .resize(bytes);
+        store(connection, record);
+    }
+
+    private void store(long connection, InstanceRecord record) {
+        Bytes key = storedKeys.computeIfAbsent(
+                connection, absent -> InstanceRecord.key(record.spec().toSpec(), instances.run() + "-" + connection));
+        records.put(key, Optional.of(record));
     }
 
     private Summary schedule(InstanceScope application, long delayMillis) {
@@ -78,16 +108,21 @@ final class InstanceWriteQueue implements Instances.Listener {
         return summary;
     }
 
-    /** Returns whether the instance is the first on this node to reject one of its releases. */
-    private static boolean noteRejections(Summary summary, InstanceRecord record) {
-        boolean first = false;
+    /** Returns the rejected files to announce, preferring new rejections. Returns none unless the instance is the first on this node to reject a release. */
+    private Set<String> noteRejections(Summary summary, InstanceRecord record) {
+        List<String> files = new ArrayList<>();
+        int fresh = 0;
         for (Map.Entry<String, InstanceRecord.State> each : record.states().entrySet()) {
             if (each.getValue().applied()) continue;
-            if (summary.rejections.size() == REJECTIONS_MAX) summary.rejections.clear();
-            first |= summary.rejections.add(record.spec().cluster() + "/" + each.getKey() + "@"
-                    + each.getValue().release());
+            if (rejections.size() == REJECTIONS_MAX) rejections.clear();
+            if (rejections.add(new SeenRejection(
+                    summary,
+                    record.spec().cluster(),
+                    each.getKey(),
+                    each.getValue().release()))) files.add(fresh++, each.getKey());
+            else files.add(each.getKey());
         }
-        return first;
+        return fresh == 0 ? Set.of() : Set.copyOf(files.subList(0, Math.min(files.size(), REJECTED_FILES_MAX)));
     }
 
     /** Takes over a summary that an earlier process of this node wrote. */
@@ -109,8 +144,8 @@ final class InstanceWriteQueue implements Instances.Listener {
 
     /** Assumes that no earlier write succeeded. The caller then replays the instances. */
     synchronized void forgetWrites() {
-        for (InstanceScope each : List.copyOf(summaries.keySet()))
-            schedule(each, 0).rejections.clear();
+        for (InstanceScope each : List.copyOf(summaries.keySet())) schedule(each, 0);
+        rejections.clear();
     }
 
     /** Confirms the writes that {@link #takeDue} returned last. */

@@ -3,6 +3,8 @@ package dev.attune.centre.instances;
 import dev.attune.access.Principal;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.http.memory.HeapSizes;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
@@ -34,10 +36,11 @@ public final class Instances implements InstanceRegistry {
     private final String node;
     private final Clock clock;
     private final int run = new SecureRandom().nextInt(Integer.MAX_VALUE);
-    private final Interner<String> names = new Interner<>();
-    private final Interner<List<String>> nameLists = new Interner<>();
-    private final Interner<Map<String, Long>> offers = new Interner<>();
-    private final Interner<Map<String, InstanceRecord.State>> reports = new Interner<>();
+    private final MemoryBudget memory;
+    private final Interner<String> names;
+    private final Interner<List<String>> nameLists;
+    private final Interner<Map<String, Long>> offers;
+    private final Interner<Map<String, InstanceRecord.State>> reports;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     // Guarded by this. The key is the prefix of the application's scope.
     private final NavigableMap<String, Application> applications = new TreeMap<>();
@@ -69,9 +72,18 @@ public final class Instances implements InstanceRegistry {
 
     private record Application(InstanceScope scope, NavigableMap<Long, Live> connections) {}
 
-    public Instances(String node, Clock clock) {
+    public Instances(String node, Clock clock, MemoryBudget memory) {
         this.node = node;
         this.clock = clock;
+        this.memory = memory;
+        names = new Interner<>(memory.instances(), HeapSizes::estimate);
+        nameLists = new Interner<>(memory.instances(), list -> (long) Integer.BYTES * list.size());
+        offers = new Interner<>(memory.instances(), InstanceSizes::estimateOffers);
+        reports = new Interner<>(memory.instances(), InstanceSizes::estimateReport);
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     String node() {
@@ -103,7 +115,7 @@ public final class Instances implements InstanceRegistry {
                 InstanceRecord.Spec.of(spec),
                 node,
                 clock.millis(),
-                nameLists.intern(List.copyOf(files)),
+                List.copyOf(files),
                 Map.of(),
                 List.of(),
                 votes,
@@ -187,7 +199,7 @@ public final class Instances implements InstanceRegistry {
         return found;
     }
 
-    /** One subscription. Its status has a limited size, whatever the instance reports. */
+    /** One subscription. A status that does not fit in the memory budget is dropped. The subscriber counts the labels and file names. */
     private final class Live implements Entry {
         private final Application application;
         private final long connection;
@@ -212,17 +224,21 @@ public final class Instances implements InstanceRegistry {
 
         @Override
         public synchronized void offered(ConfigUpdate update) {
+            if (gone) return;
             NavigableMap<String, Long> offered = new TreeMap<>(update.complete() ? Map.of() : record.offered());
             for (FileContent each : update.files())
                 if (offered.size() < STATES_MAX || offered.containsKey(each.file()))
                     offered.put(each.file(), each.release());
             update.removed().forEach(offered::remove);
             update(record.withStatus(
-                    offers.intern(Collections.unmodifiableSortedMap(offered)), record.states(), record.readKeys()));
+                    offers.replace(record.offered(), Collections.unmodifiableSortedMap(offered), Map.of()),
+                    record.states(),
+                    record.readKeys()));
         }
 
         @Override
         public synchronized void report(List<ClientFrame.FileState> reported, List<String> keys) {
+            if (gone) return;
             update(record.withStatus(record.offered(), mergeStates(reported), mergeReadKeys(keys)));
         }
 
@@ -246,15 +262,21 @@ public final class Instances implements InstanceRegistry {
                             file,
                             (name, state) -> new InstanceRecord.State(
                                     state.release(), state.applied(), state.reason(), keys, state.running())));
-            return reports.intern(Collections.unmodifiableSortedMap(states));
+            return reports.replace(record.states(), Collections.unmodifiableSortedMap(states), Map.of());
         }
 
         private List<String> mergeReadKeys(List<String> keys) {
-            if (keys.isEmpty()) return record.readKeys();
+            if (keys.isEmpty() || !memory.instances().admitOptional(HeapSizes.estimate(keys))) return record.readKeys();
             Set<String> read = new TreeSet<>(record.readKeys());
-            for (String each : keys)
-                if (read.size() < READ_KEYS_MAX && each.length() <= READ_KEY_LENGTH_MAX) read.add(names.intern(each));
-            return nameLists.intern(List.copyOf(read));
+            for (String each : keys) {
+                if (read.size() == READ_KEYS_MAX || each.length() > READ_KEY_LENGTH_MAX || read.contains(each))
+                    continue;
+                String shared = names.acquire(each);
+                if (shared != null) read.add(shared);
+            }
+            List<String> merged = nameLists.replace(record.readKeys(), List.copyOf(read), List.of());
+            if (merged.isEmpty()) read.forEach(names::release);
+            return merged;
         }
 
         @Override
@@ -263,6 +285,10 @@ public final class Instances implements InstanceRegistry {
             unregister(this);
             publish(Change.LEFT);
             gone = true;
+            offers.release(record.offered());
+            reports.release(record.states());
+            nameLists.release(record.readKeys());
+            record.readKeys().forEach(names::release);
         }
     }
 }

@@ -6,6 +6,8 @@ import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.LeaseTracker;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.Bytes;
 import dev.attune.model.RequestId;
 import dev.attune.model.config.FreeText;
@@ -39,8 +41,14 @@ public final class KeyService {
     private final Keyspace keyspace;
     private final LeaseTracker leases;
     private final RecordedWrites writes;
+    private final MemoryShare watchMemory;
 
     public KeyService(Keyspace keyspace, LeaseTracker leases, Audit audit) {
+        this(keyspace, leases, audit, MemoryBudget.ofHeap());
+    }
+
+    public KeyService(Keyspace keyspace, LeaseTracker leases, Audit audit, MemoryBudget memory) {
+        this.watchMemory = memory.subscriptions();
         this.keyspace = keyspace;
         this.leases = leases;
         this.writes = new RecordedWrites(keyspace, audit);
@@ -82,7 +90,7 @@ public final class KeyService {
         caller.require(Permission.READ_KEYS);
         WatchSpec confined = spec.within(UserKeys.range(spec.range()));
         KeyAccessChecker.require(caller, confined.range(), false);
-        return sink -> keyspace.watch(confined, sink);
+        return CountedWatch.admit(keyspace, confined, watchMemory);
     }
 
     /** Forgets history before a revision. */
@@ -122,7 +130,7 @@ public final class KeyService {
     public Function<WatchSink, Keyspace.Watch> watchLeaseDescriptions(
             Principal caller, long leaseId, long startRevision) {
         WatchSpec spec = WatchSpec.of(selectDescriptions(caller, leaseId), startRevision);
-        return sink -> keyspace.watch(spec, sink);
+        return CountedWatch.admit(keyspace, spec, watchMemory);
     }
 
     private static KeyRange selectDescriptions(Principal caller, long leaseId) {

@@ -13,6 +13,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.rollouts.RolloutService;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.instance.FleetView;
+import dev.attune.config.instance.InstanceRecord;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What waits for people or is under way, in all environments that a caller may see. Callable from any thread. */
 public final class OverviewService {
@@ -121,11 +123,9 @@ public final class OverviewService {
     private static String reason(InstancePage page, InstancePage.Has has) {
         return page.instances().stream()
                 .filter(each -> each.spec().application().equals(has.application()))
-                .flatMap(each -> FileRolloutStatus.of(each).stream())
-                .filter(each -> each.file().equals(has.file())
-                        && each.release() == has.release()
-                        && each.state() == FileRolloutStatus.State.REJECTED)
-                .map(FileRolloutStatus::reason)
+                .flatMap(each -> Stream.ofNullable(each.states().get(has.file())))
+                .filter(each -> each.release() == has.release() && !each.applied())
+                .map(InstanceRecord.State::reason)
                 .findFirst()
                 .orElse("");
     }

@@ -53,6 +53,8 @@ final class ApplicationFollower {
     private static final long REST_NANOS_MAX = 250_000_000;
     // Without members, until the state moves: the next client that polls gets what was made for the last.
     private static final int VIEWS_KEPT = 16;
+    // The file names of a view are counted only while it has members.
+    private static final int NAMES_KEPT = 32;
 
     private final String environment;
     private final String application;
@@ -200,7 +202,8 @@ final class ApplicationFollower {
             View view = views.get(subscriber.key);
             if (view == null) return;
             view.members.remove(subscriber);
-            if (view.members.isEmpty() && views.size() > VIEWS_KEPT) views.remove(view.key);
+            if (view.members.isEmpty()
+                    && (views.size() > VIEWS_KEPT || view.key.files().size() > NAMES_KEPT)) views.remove(view.key);
         });
     }
 

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class SharedSubscriptions implements SubscriptionService {
     private static final long LINGER_SECONDS = 5;
     private static final int LINGERING_MAX = 64;
+    private static final int FOLLOWER_BYTES = 4_608;
 
     private final Keyspace keyspace;
     private final Secrets secrets;
@@ -97,6 +98,7 @@ public final class SharedSubscriptions implements SubscriptionService {
     public Function<SubscriptionSink, Subscription> subscribe(Principal caller, Wish wish) {
         InstanceSpec spec = wish.instance();
         caller.requireReadable(spec.environment(), spec.application(), wish.files());
+        memory.subscriptions().requireRoom(wish.estimateBytes());
         Reader reader = new Reader(caller.rights(), wish.asWritten(), wish.takesFolders());
         return sink -> start(wish, reader, message -> {
             auditSecrets(caller, message);
@@ -122,16 +124,27 @@ public final class SharedSubscriptions implements SubscriptionService {
                                     new FileReadAdmission(new KeyspaceClient(keyspace)),
                                     cache,
                                     memory.responses(),
-                                    FileKeys.pointers(name.environment, name.application)))
+                                    FileKeys.pointers(name.environment, name.application)),
+                            count(FOLLOWER_BYTES))
                     : present;
             one.holders++;
             return one;
         });
         ApplicationFollower follower = shared.follower;
-        Subscriber subscriber =
-                new Subscriber(key, spec, wish.resumeAfterRevision(), sink, follower, () -> leave(application));
+        Reservation held = count(wish.estimateBytes());
+        Subscriber subscriber = new Subscriber(key, spec, wish.resumeAfterRevision(), sink, follower, () -> {
+            held.close();
+            leave(application);
+        });
         shared.admission.admit(subscriber, follower);
         return subscriber;
+    }
+
+    /** Counts memory for a subscription that was already admitted. */
+    private Reservation count(long bytes) {
+        Reservation held = memory.subscriptions().reservation();
+        held.resize(bytes);
+        return held;
     }
 
     @Override
@@ -270,9 +283,11 @@ public final class SharedSubscriptions implements SubscriptionService {
     private static final class Shared {
         final ApplicationFollower follower;
         final SubscriptionAdmission admission;
+        final Reservation held;
         int holders;
 
-        Shared(ApplicationFollower follower, SubscriptionAdmission admission) {
+        Shared(ApplicationFollower follower, SubscriptionAdmission admission, Reservation held) {
+            this.held = held;
             this.admission = admission;
             this.follower = follower;
         }
@@ -281,6 +296,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         @Nullable Shared released() {
             if (--holders > 0) return this;
             follower.stop();
+            held.close();
             return null;
         }
     }

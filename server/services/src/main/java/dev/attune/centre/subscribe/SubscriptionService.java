@@ -1,6 +1,7 @@
 package dev.attune.centre.subscribe;
 
 import dev.attune.access.Principal;
+import dev.attune.http.memory.HeapSizes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Names;
@@ -20,7 +21,8 @@ public interface SubscriptionService {
      * A subscription to the files of an instance's application, which starts when it is given its sink. The sink first gets
      * the complete state at one revision, or, when resuming, one update with what changed since (nothing, when nothing did),
      * then an update for each revision that changes a file of this instance. Revisions never go backwards (S1): when this
-     * node is behind {@code resumeAfterRevision}, nothing is sent until it has caught up.
+     * node is behind {@code resumeAfterRevision}, nothing is sent until it has caught up. Fails with {@code OVERLOADED} if the
+     * node has no memory for another subscription.
      */
     Function<SubscriptionSink, Subscription> subscribe(Principal caller, Wish wish);
 
@@ -52,6 +54,9 @@ public interface SubscriptionService {
             boolean asWritten,
             long resumeAfterRevision,
             boolean takesFolders) {
+        // The subscriber, its stream, and its entries in the instance list and in rollouts.
+        private static final int FIXED_BYTES = 2_560;
+
         public Wish(InstanceSpec instance, Set<String> files, boolean asWritten, long resumeAfterRevision) {
             this(instance, files, asWritten, resumeAfterRevision, true);
         }
@@ -61,6 +66,11 @@ public interface SubscriptionService {
             files.forEach(file -> Names.requireFile("file", file));
             if (resumeAfterRevision < 0)
                 throw new IllegalArgumentException("resumeAfterRevision: " + resumeAfterRevision + " (expected: >= 0)");
+        }
+
+        /** Returns the memory of an open subscription, without the files that it receives. */
+        public long estimateBytes() {
+            return FIXED_BYTES + HeapSizes.estimate(instance.labels()) + HeapSizes.estimate(files);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.attune.centre.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Grant;
@@ -20,6 +21,7 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
@@ -65,6 +67,7 @@ final class InstanceDirectoryTest {
     private final AtomicLong leaderReads = new AtomicLong();
     private final AtomicLong logBytes = new AtomicLong();
     private final AtomicLong largestResponse = new AtomicLong();
+    private final AtomicLong budget = new AtomicLong(1 << 30);
     private final Node first = new Node("n1");
     private final Node second = new Node("n2");
     private final Node replica = new Node("r1");
@@ -255,6 +258,48 @@ final class InstanceDirectoryTest {
                 .isEqualTo(new InstanceSummary(3, 7));
     }
 
+    @Test
+    void reports_countOnceIfEqual_areDroppedIfTheyDoNotFit_andAreReleased() {
+        budget.set(8 << 20);
+        MemoryShare share = first.directory.local().memory().instances();
+        List<InstanceRegistry.Entry> fleet = first.connect("a", 20);
+        fleet.forEach(each -> rejectManyFiles(each, 1));
+        advance(1);
+        assertThat(share.refused()).isZero();
+        assertThat(InstanceRecord.decode(
+                                read(InstanceRecord.range(ORDERS)).get(0).value())
+                        .states()
+                        .size())
+                .isEqualTo(40);
+
+        for (int i = 0; i < fleet.size(); i++) rejectManyFiles(fleet.get(i), i + 2);
+        assertThat(share.used()).isBetween(share.limit() / 2, share.limit());
+        assertThat(list().value()).hasSize(20).anyMatch(each -> each.states().isEmpty());
+
+        fleet.forEach(InstanceRegistry.Entry::left);
+        rejectManyFiles(fleet.get(0), 1);
+        assertThat(share.used()).isZero();
+    }
+
+    @Test
+    void recordsOfOtherNodes_countAgainstTheMemoryForResponses() {
+        budget.set(8 << 20);
+        second.connect("b", 20).forEach(each -> rejectManyFiles(each, 1));
+        advance(1);
+
+        assertThatThrownBy(this::list).hasMessageContaining("The list of instances needs more than");
+        assertThat(first.directory.local().memory().responses().used()).isZero();
+        assertThat(service.countTouched(ADA, FILE).join().value()).isEqualTo(20);
+    }
+
+    private static void rejectManyFiles(InstanceRegistry.Entry instance, long release) {
+        instance.report(
+                IntStream.range(0, 100)
+                        .mapToObj(i -> new ClientFrame.FileState("f" + i, release, false, "x".repeat(1_000)))
+                        .toList(),
+                List.of("size", "key" + release));
+    }
+
     private FleetView<List<InstanceRecord>> list() {
         return first.directory.list("prod", "orders", ReadLevel.LINEARIZABLE).join();
     }
@@ -288,7 +333,7 @@ final class InstanceDirectoryTest {
 
         Node(String name) {
             this.name = name;
-            Instances local = new Instances(name, Clock.systemUTC());
+            Instances local = new Instances(name, Clock.systemUTC(), new MemoryBudget(budget::get));
             directory = new InstanceDirectory(local, this, keyspace, Runnable::run, MemoryBudget.ofHeap());
             announcer = new InstanceAnnouncer(local, keyspace, new OneLease(), name.equals("r1"), now::get);
             nodes.put(name, this);

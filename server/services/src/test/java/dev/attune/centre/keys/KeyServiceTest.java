@@ -12,6 +12,7 @@ import dev.attune.centre.keyspace.OneLease;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
@@ -143,5 +144,17 @@ final class KeyServiceTest {
                 .map(each -> each.record().action() + " " + each.record().who() + " "
                         + each.record().target())
                 .toList();
+    }
+
+    @Test
+    void watches_areRefusedWhileTheirMemoryIsInUse() {
+        MemoryBudget memory = new MemoryBudget(() -> 50_000);
+        KeyService limited = new KeyService(store, new OneLease(), audit, memory);
+        WatchSpec spec = WatchSpec.of(KeyRange.key(Bytes.utf8("k".repeat(4_000))), 0);
+        var watch = limited.watch(ADA, spec).apply(message -> true);
+
+        assertThatThrownBy(() -> limited.watch(ADA, spec)).hasMessageContaining("memory for subscriptions");
+        watch.close();
+        assertThat(memory.subscriptions().used()).isZero();
     }
 }

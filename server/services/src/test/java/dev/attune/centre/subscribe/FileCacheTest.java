@@ -1,6 +1,7 @@
 package dev.attune.centre.subscribe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.access.Principal;
@@ -30,6 +31,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +56,20 @@ final class FileCacheTest {
     void close() {
         keyspace.close();
         workers.shutdownNow();
+    }
+
+    @Test
+    void subscriptions_areRefusedWhileTheirMemoryIsInUse() {
+        var caller = Callers.administrator("ada");
+        Set<String> names =
+                IntStream.range(0, 4_000).mapToObj(i -> i + "f".repeat(100)).collect(Collectors.toSet());
+        var wish = new SubscriptionService.Wish(InstanceSpec.of("i", "prod", "orders"), names, true, 0);
+        var open = subscriptions.subscribe(caller, wish).apply(message -> true);
+
+        assertThatThrownBy(() -> subscriptions.subscribe(caller, wish))
+                .hasMessageContaining("memory for subscriptions");
+        open.close();
+        subscriptions.subscribe(caller, wish).apply(message -> true).close();
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.attune.http.metrics.RequestMetrics;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import io.vertx.core.Context;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
+    private static final short STATUS_TRY_LATER = 1013;
 
     private final Vertx vertx;
     private final RouteTable table;
@@ -110,20 +112,18 @@ public final class HttpListener implements AutoCloseable {
         raw.pause();
         raw.response().exceptionHandler(gone -> {});
         raw.exceptionHandler(gone -> {});
-        Reply oversized = HeaderMeter.checkFieldCount(raw);
-        if (oversized != null) {
-            refuse(raw, oversized);
-            return;
-        }
-        if (table.cors().addHeaders(raw)) {
-            replies.refuse(raw, Reply.empty(204));
-            return;
-        }
         StreamingProtocol guest = table.guestFor(raw.getHeader("Content-Type"));
-        if (guest != null) {
-            onLoop(authenticate(raw), failed -> guest.refuse(raw, failed), caller -> guest.handle(raw, caller));
-            return;
-        }
+        Consumer<Throwable> failed =
+                guest == null ? failure -> fail(raw, failure) : failure -> guest.refuse(raw, failure);
+        Reply oversized = ConnectionMeter.checkFieldCount(raw);
+        if (!ConnectionMeter.admit(raw, streams.memory(), failed::accept)) return;
+        if (oversized != null) refuse(raw, oversized);
+        else if (table.cors().addHeaders(raw)) replies.refuse(raw, Reply.empty(204));
+        else if (guest != null) onLoop(authenticate(raw), failed, caller -> guest.handle(raw, caller));
+        else route(raw);
+    }
+
+    private void route(HttpServerRequest raw) {
         try {
             if (raw.method().equals(HttpMethod.OPTIONS) && "*".equals(raw.uri())) {
                 replies.refuse(raw, Reply.empty(204));
@@ -184,7 +184,6 @@ public final class HttpListener implements AutoCloseable {
                 body -> run(
                         raw,
                         held,
-                        HeaderMeter.estimate(raw, query.size()),
                         new Request(
                                 principal,
                                 found,
@@ -203,13 +202,7 @@ public final class HttpListener implements AutoCloseable {
         return lines.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", lines));
     }
 
-    private void run(HttpServerRequest raw, Reservation body, long headerBytes, Request request) {
-        Reservation headers = streams.memory().requests().reservation();
-        if (!headers.tryResize(headerBytes)) {
-            body.close();
-            fail(raw, streams.memory().requests().refusal());
-            return;
-        }
+    private void run(HttpServerRequest raw, Reservation body, Request request) {
         if (raw.response().closed()) request.abandon();
         else raw.response().closeHandler(gone -> request.abandon());
         CompletableFuture<RequestRunner.Counted> handled = runner.run(request);
@@ -218,15 +211,11 @@ public final class HttpListener implements AutoCloseable {
         onLoop(
                 Http2Upgrade.whenDone(raw, handled),
                 failure -> {
-                    headers.close();
                     handled.thenAccept(unsent -> unsent.release().run());
                     fail(raw, failure);
                 },
                 counted -> replies.send(raw, request.principal(), counted.reply())
-                        .onComplete(sent -> {
-                            headers.close();
-                            counted.release().run();
-                        }));
+                        .onComplete(sent -> counted.release().run()));
     }
 
     private void fail(HttpServerRequest raw, Throwable failure) {
@@ -282,7 +271,14 @@ public final class HttpListener implements AutoCloseable {
 
     private void accept(ServerWebSocketHandshake handshake, RouteTable.WebSocketRoute mount, Principal principal) {
         principal.require(mount.permission());
+        MultiMap headers = handshake.headers();
         handshake.accept().onSuccess(socket -> {
+            try {
+                ConnectionMeter.admit(socket, headers, streams.memory());
+            } catch (AttuneException e) {
+                socket.close(STATUS_TRY_LATER, e.getMessage());
+                return;
+            }
             Runnable forget = streams.add(principal, () -> socket.close((short) 1008, "closed"));
             socket.closeHandler(gone -> forget.run());
             mount.handler().opened(socket, principal);

@@ -73,7 +73,7 @@ final class ReplyWriter {
         else raw.connection().close();
     }
 
-    /** Completes when the body, if the reply has one, is no longer needed, or when its event stream has ended. */
+    /** Completes when the body, if the reply has one, is no longer needed. */
     Future<Void> send(HttpServerRequest raw, Principal principal, Reply reply) {
         HttpServerResponse response = raw.response();
         if (response.ended() || response.closed()) return Future.succeededFuture();
@@ -92,9 +92,7 @@ final class ReplyWriter {
             return ResponseStream.start(raw, download, streams, principal);
         } else if (events != null) {
             if (raw.version() != HttpVersion.HTTP_2) response.setChunked(true);
-            CompletableFuture<Void> ended = new CompletableFuture<>();
-            events.accept(open(raw, principal, ended));
-            return Future.fromCompletionStage(ended);
+            events.accept(open(raw, principal));
         } else {
             byte[] body = reply.body().unsafeArray();
             if (body.length <= SlicedWriter.SLICE_BYTES) return response.end(Buffer.buffer(body));
@@ -115,12 +113,13 @@ final class ReplyWriter {
     }
 
     /** Opens a stream that stays open while it is idle. */
-    private SseStream open(HttpServerRequest raw, Principal principal, CompletableFuture<Void> ended) {
+    private SseStream open(HttpServerRequest raw, Principal principal) {
         HttpServerResponse response = raw.response();
         // Proxies that buffer would keep events back until their buffer is full.
         response.putHeader("X-Accel-Buffering", "no");
         SseStream stream = new SseStream(raw, streams.memory().responses(), vertx.getOrCreateContext());
         Runnable forget = streams.add(principal, stream::close);
+        CompletableFuture<Void> ended = new CompletableFuture<>();
         stream.onEnd(() -> {
             forget.run();
             ended.complete(null);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.access.Permission;
 import dev.attune.http.RunningListener.Wire;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import java.io.IOException;
@@ -241,17 +242,36 @@ class RequestMemoryTest {
     }
 
     @Test
-    void largeHeaders_countUntilTheResponseEndsOrTheClientDisconnects() throws IOException {
-        String headers = " HTTP/1.1\nHost: h\nCookie: " + "x".repeat(12_000) + "\n\n";
+    void largeHeaders_countUntilTheClientDisconnects() throws IOException {
         try (Wire wire = running.connect()) {
-            wire.send("GET /large" + headers);
-            wire.through("xend");
-            awaitAllReleased();
-            wire.send("GET /events" + headers);
+            wire.send("GET /events HTTP/1.1\nHost: h\nCookie: " + "x".repeat(15_000) + "\n\n");
             wire.head();
-            assertThat(memory.requests().used()).isGreaterThan(8_000);
+            assertThat(memory.subscriptions().used()).isGreaterThan(8_000);
         }
         awaitAllReleased();
+    }
+
+    @Test
+    void connectionsAboveTheirShare_areRefusedAndClosed() throws IOException {
+        running.budgetBytes.set(40_000);
+        try (Wire first = running.connect();
+                Wire second = running.connect()) {
+            first.send(PUT + "0\n\n");
+            assertThat(first.head()).startsWith("HTTP/1.1 204");
+            second.send(PUT + "0\n\n");
+            assertThat(second.rest()).startsWith("HTTP/1.1 429").contains("memory for connections");
+        }
+        await().until(() -> memory.connections().used() == 0);
+    }
+
+    @Test
+    void connectedClients_shrinkTheOtherShares() {
+        running.budgetBytes.set(400 << 20);
+        List<MemoryShare> fixed = memory.shares().stream()
+                .filter(each -> !each.equals(memory.documents()))
+                .toList();
+        fixed.forEach(each -> each.reservation().resize(each.limit()));
+        assertThat(fixed.stream().mapToLong(MemoryShare::used).sum()).isBetween(399L << 20, 404L << 20);
     }
 
     @Test
@@ -270,6 +290,8 @@ class RequestMemoryTest {
     }
 
     private void awaitAllReleased() {
-        await().until(() -> memory.shares().stream().allMatch(each -> each.used() == 0));
+        await().until(() -> memory.shares().stream()
+                .filter(each -> !each.equals(memory.connections()))
+                .allMatch(each -> each.used() == 0));
     }
 }

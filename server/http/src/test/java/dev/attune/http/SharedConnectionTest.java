@@ -1,6 +1,7 @@
 package dev.attune.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.access.Permission;
 import io.vertx.core.Future;
@@ -11,6 +12,8 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,6 +69,26 @@ final class SharedConnectionTest {
                     if (part.toString().contains("still here")) seen.complete(null);
                 });
         return seen;
+    }
+
+    @Test
+    void streamsAboveTheirShare_areRefused_andClosedOnesAreReleased() throws Exception {
+        running.budgetBytes.set(200_000);
+        var share = running.streams.memory().subscriptions();
+        int port = running.listen(HttpOptions.loopback(0));
+        HttpClient client = client();
+        var others = share.reserve(20_000);
+        List<HttpClientRequest> open = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            open.add(get(client.request(HttpMethod.GET, port, "127.0.0.1", "/never")));
+            get(open.get(i).end());
+        }
+
+        assertThat(get(open.get(49).response()).statusCode()).isEqualTo(429);
+        others.close();
+        open.forEach(HttpClientRequest::reset);
+        await().until(() -> share.used() == 0);
+        requireStreamAlive(follow(client, port));
     }
 
     @Test

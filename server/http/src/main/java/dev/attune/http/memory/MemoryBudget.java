@@ -2,6 +2,7 @@ package dev.attune.http.memory;
 
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Divides the heap that the key index leaves free into shares. Most of them count generous multiples of what they hold, which leaves the garbage
@@ -21,6 +22,7 @@ public final class MemoryBudget {
     private static final long FIXED_BYTES = 64L << 20;
     // An edit holds several versions of a file.
     private static final long DOCUMENT_BYTES_MIN = 28L << 20;
+    private static final long CLIENT_STEP_BYTES = 4 << 20;
 
     private final MemoryShare requests;
     private final MemoryShare parsing;
@@ -33,35 +35,33 @@ public final class MemoryBudget {
     private final MemoryShare scrapes;
     private final MemoryShare subscriptions;
     private final MemoryShare instances;
+    private final MemoryShare connections;
+    private final List<MemoryShare> shares;
     private final MemoryShare documents;
     private final BulkRequestQueue bulkRequests;
 
     /** @param bytes returns the size of the budget, which may change */
     public MemoryBudget(LongSupplier bytes) {
-        requests = share("requests", bytes, 12);
-        parsing = share("parsing", bytes, 12);
-        writes = share("writes", bytes, 6);
-        responses = share("responses", bytes, 25);
-        files = share("files", bytes, 20);
-        updates = share("updates", bytes, 2);
-        signals = share("signals", bytes, 15);
-        exports = share("exports", bytes, 4);
-        scrapes = share("scrapes", bytes, 4);
+        connections = share("connections", bytes, 40);
         subscriptions = share("subscriptions", bytes, 30);
         instances = share("instances", bytes, 12);
-        List<MemoryShare> fixed = List.of(
-                requests,
-                parsing,
-                writes,
-                responses,
-                files,
-                updates,
-                signals,
-                exports,
-                scrapes,
-                subscriptions,
-                instances);
-        documents = new MemoryShare("documents", () -> calculateRemainder(bytes.getAsLong(), fixed));
+        List<MemoryShare> clients = List.of(connections, subscriptions, instances);
+        LongSupplier rest = () -> subtractClients(bytes.getAsLong(), clients);
+        requests = share("requests", rest, 12);
+        parsing = share("parsing", rest, 12);
+        writes = share("writes", rest, 6);
+        responses = share("responses", rest, 25);
+        files = share("files", rest, 20);
+        updates = share("updates", rest, 2);
+        signals = share("signals", rest, 15);
+        exports = share("exports", rest, 4);
+        scrapes = share("scrapes", rest, 4);
+        List<MemoryShare> fixed =
+                List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes);
+        documents = new MemoryShare("documents", () -> calculateRemainder(rest.getAsLong(), fixed));
+        shares = Stream.of(clients, fixed, List.of(documents))
+                .flatMap(List::stream)
+                .toList();
         bulkRequests = new BulkRequestQueue(bytes);
     }
 
@@ -78,6 +78,13 @@ public final class MemoryBudget {
 
     private static MemoryShare share(String name, LongSupplier bytes, int percent) {
         return new MemoryShare(name, () -> bytes.getAsLong() / 100 * percent);
+    }
+
+    /** Subtracts what connected clients hold, in steps, so that the limits do not change with every connection. */
+    private static long subtractClients(long budget, List<MemoryShare> clients) {
+        long used = 0;
+        for (MemoryShare each : clients) used += each.used();
+        return Math.max(budget / 8, budget - used / CLIENT_STEP_BYTES * CLIENT_STEP_BYTES);
     }
 
     /** Returns what the other shares leave unused, up to a quarter of the budget. */
@@ -131,7 +138,12 @@ public final class MemoryBudget {
         return scrapes;
     }
 
-    /** Open subscriptions and watches, with their labels, file names and keys. */
+    /** Client connections. */
+    public MemoryShare connections() {
+        return connections;
+    }
+
+    /** Open subscriptions, watches and HTTP/2 streams, with their labels, file names, keys and headers. */
     public MemoryShare subscriptions() {
         return subscriptions;
     }
@@ -156,18 +168,6 @@ public final class MemoryBudget {
     }
 
     public List<MemoryShare> shares() {
-        return List.of(
-                requests,
-                parsing,
-                writes,
-                responses,
-                files,
-                updates,
-                signals,
-                exports,
-                scrapes,
-                subscriptions,
-                instances,
-                documents);
+        return shares;
     }
 }

@@ -1,0 +1,119 @@
+package dev.attune.http;
+
+import dev.attune.http.memory.HeapSizes;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.AttributeKey;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.internal.http.WebSocketInternal;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Counts a connection and its open requests, which retain their headers, against the memory budget. Used on the connection's event loop. */
+final class ConnectionMeter extends Http2ConnectionAdapter {
+    private static final AttributeKey<ConnectionMeter> KEY = AttributeKey.valueOf(ConnectionMeter.class, "meter");
+    private static final int CONNECTION_BYTES = 12 << 10;
+    private static final int REQUEST_BYTES = 2 << 10;
+    // Part of the cost of the connection, so that other clients' streams cannot block an ordinary request.
+    private static final int INCLUDED_BYTES = 8 << 10;
+    private static final int FIELD_BYTES = 144;
+    private static final int FIELDS_MAX = 200;
+    private static final int ONLY_STREAM = 0;
+
+    private final Reservation connection;
+    private final Reservation requests;
+    // With HTTP/1, each request replaces the previous one.
+    private final Map<Integer, Long> bytesByStream = new HashMap<>();
+    private long requestBytes;
+    private boolean listening;
+
+    private ConnectionMeter(MemoryBudget memory) {
+        connection = memory.connections().reservation();
+        requests = memory.subscriptions().reservation();
+    }
+
+    /** Returns the response to a request with too many header fields and frees them, or returns null. */
+    static @Nullable Reply checkFieldCount(HttpServerRequest raw) {
+        long fields = StreamSupport.stream(raw.headers().spliterator(), false).count();
+        if (fields <= FIELDS_MAX) return null;
+        raw.headers().clear();
+        return Problems.reply(
+                431,
+                ErrorCode.TOO_LARGE,
+                "headers: " + fields + " (expected: <= " + FIELDS_MAX + ")",
+                "Send fewer headers.");
+    }
+
+    /** Counts a request, or passes the reason to {@code refuse} and returns false. A connection that does not fit is then closed. */
+    static boolean admit(HttpServerRequest raw, MemoryBudget memory, Consumer<AttuneException> refuse) {
+        Channel channel = ((ConnectionBase) raw.connection()).channel();
+        ConnectionMeter meter = find(channel, memory);
+        Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
+        if (http2 != null && !meter.listening) {
+            meter.listening = true;
+            http2.connection().addListener(meter);
+        }
+        try {
+            meter.count(http2 == null ? ONLY_STREAM : (int) raw.streamId(), raw.uri(), raw.headers());
+            return true;
+        } catch (AttuneException e) {
+            refuse.accept(e);
+            if (meter.connection.bytes() == 0) raw.connection().shutdown(1, TimeUnit.SECONDS);
+            return false;
+        }
+    }
+
+    /** Counts a WebSocket, or fails with {@code OVERLOADED}. */
+    static void admit(ServerWebSocket socket, MultiMap headers, MemoryBudget memory) {
+        find(((WebSocketInternal) socket).channelHandlerContext().channel(), memory)
+                .count(ONLY_STREAM, socket.uri(), headers);
+    }
+
+    private static ConnectionMeter find(Channel channel, MemoryBudget memory) {
+        ConnectionMeter known = channel.attr(KEY).get();
+        if (known != null) return known;
+        ConnectionMeter meter = new ConnectionMeter(memory);
+        channel.attr(KEY).set(meter);
+        channel.closeFuture().addListener(closed -> {
+            meter.connection.close();
+            meter.requests.close();
+        });
+        return meter;
+    }
+
+    private void count(int stream, @Nullable String uri, MultiMap headers) {
+        connection.require(CONNECTION_BYTES);
+        long bytes = REQUEST_BYTES;
+        if (uri != null)
+            bytes += HeapSizes.estimate(uri)
+                    + FIELD_BYTES * uri.chars().filter(each -> each == '&').count();
+        for (Map.Entry<String, String> each : headers)
+            bytes += FIELD_BYTES + each.getKey().length() + each.getValue().length();
+        resize(requestBytes - bytesByStream.getOrDefault(stream, 0L) + bytes);
+        bytesByStream.put(stream, bytes);
+    }
+
+    @Override
+    public void onStreamClosed(Http2Stream stream) {
+        Long bytes = bytesByStream.remove(stream.id());
+        if (bytes != null) resize(requestBytes - bytes);
+    }
+
+    private void resize(long bytes) {
+        requests.require(Math.max(0, bytes - INCLUDED_BYTES));
+        requestBytes = bytes;
+    }
+}

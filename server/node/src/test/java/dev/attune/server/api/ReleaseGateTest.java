@@ -45,6 +45,40 @@ final class ReleaseGateTest extends SharedNodeFixture {
     }
 
     @Test
+    void settingsOfANewFile_areProtectedWhileItsChangeIsSubmitted() throws Exception {
+        String env = prepare();
+        String settings = APP + "/files/n.yaml/settings";
+        callOk("PUT", env + APP + "/files/s.json", "{}");
+        impose(env, "approved");
+        String edits = "{\"edits\": [{\"application\": \"orders\", \"file\": \"n.yaml\", \"text\": \"v: 5\"}]}";
+        String change =
+                "/changes/" + callOk("POST", env + "/changes", edits).path("id").asText();
+        String schema = "{\"schema\": \"s.json\"%s}";
+        Call asText = new Call("PUT", settings, "{\"format\": \"text\"}");
+        callOk("PUT", env + settings, schema.formatted(""));
+        callOk("POST", env + change + "/submit", "");
+
+        for (String body : List.of(
+                "{}", schema.formatted(", \"public\": true"), schema.formatted(", \"tags\": [\"nacos.type=text\"]")))
+            assertThat(send(env, new Call("PUT", settings, body)).body())
+                    .as(body)
+                    .contains("requires approvals");
+        assertThat(send(env, new Call("PUT", settings, schema.formatted(", \"owner\": \"ada\"")))
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(send(env, new Call("PUT", APP + "/files/other.yaml/settings", asText.body))
+                        .statusCode())
+                .isEqualTo(200);
+
+        callOk("PUT", env + settings, "{}");
+        assertThat(send(env, new Call("POST", change + "/approve", "")).body()).containsIgnoringCase("\"approved\"");
+        assertThat(send(env, asText).body()).contains("requires approvals");
+
+        callOk("POST", env + change + "/reopen", "");
+        assertThat(send(env, asText).statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void schema_coversImportedKeys_whicheverFileChanges() throws Exception {
         String env = prepare();
         String own = APP + "/files/own.yaml";

@@ -218,11 +218,11 @@ final class ReleaseGate {
      * Admits settings from a caller who is no administrator of the environment. Settings that decide what clients get may
      * not change without approval. Neither may a schema, which is part of this gate.
      *
-     * @param released whether the file has a release in any overlay
+     * @param hasContent whether the file has a release in any overlay, or content that was submitted for approval
      * @param nameIsTaken whether another public file has the same name
      */
     static void admitSettings(
-            FileSnapshot snapshot, FileSettings wanted, boolean released, boolean nameIsTaken, long nowMillis) {
+            FileSnapshot snapshot, FileSettings wanted, boolean hasContent, boolean nameIsTaken, long nowMillis) {
         FileSettings now = snapshot.settings();
         SettingsEdit edit = new SettingsEdit(now, wanted);
         boolean dropsSchema = !now.schema().isEmpty() && !now.schema().equals(wanted.schema());
@@ -230,7 +230,7 @@ final class ReleaseGate {
                 snapshot.format() != wanted.formatOf(snapshot.file().file());
         boolean changesPublic = now.shared() != wanted.shared();
         boolean affectsRelease =
-                released && (dropsSchema || changesFormat || changesPublic || edit.changesServedType());
+                hasContent && (dropsSchema || changesFormat || changesPublic || edit.changesServedType());
         // Even a file without a release can hide another file from Nacos and Apollo clients.
         boolean affectsLookup = edit.changesAlias() || (changesPublic && nameIsTaken);
         if (!affectsRelease && !affectsLookup) return;

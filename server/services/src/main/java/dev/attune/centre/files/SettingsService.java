@@ -7,6 +7,10 @@ import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.change.ChangeState;
+import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.settings.EnvironmentSettings;
@@ -24,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * What is said about files and environments, for callers: what they may not see or change is refused at once. Callable
@@ -163,14 +168,35 @@ public final class SettingsService {
                     CompletableFuture<Boolean> nameIsTaken = snapshot.settings().shared() == wanted.shared()
                             ? CompletableFuture.completedFuture(false)
                             : publicFiles.isNameTaken(file);
-                    return pointers.thenCombine(nameIsTaken, (found, taken) -> {
-                        boolean released = found.stream()
-                                .anyMatch(each ->
-                                        FileKeys.parse(each.key()).file().file().equals(file.file()));
-                        ReleaseGate.admitSettings(snapshot, wanted, released, taken, audit.millis());
-                        return snapshot.unchanged();
-                    });
+                    boolean needsApproval = snapshot.environment().approvals() > 0
+                            && new SettingsEdit(snapshot.settings(), wanted).needsApproval();
+                    return pointers.thenCompose(found -> {
+                                boolean released = found.stream().anyMatch(each -> FileKeys.parse(each.key())
+                                        .file()
+                                        .file()
+                                        .equals(file.file()));
+                                return !released && needsApproval
+                                        ? isSubmitted(file)
+                                        : CompletableFuture.completedFuture(released);
+                            })
+                            .thenCombine(nameIsTaken, (hasContent, taken) -> {
+                                ReleaseGate.admitSettings(snapshot, wanted, hasContent, taken, audit.millis());
+                                return snapshot.unchanged();
+                            });
                 });
+    }
+
+    /** Completes with whether a submitted change has the file in any overlay. The change may have been released just now. */
+    private CompletableFuture<Boolean> isSubmitted(Coordinate file) {
+        AtomicBoolean found = new AtomicBoolean();
+        return reads.each(Change.all(file.environment()), Integer.MAX_VALUE, ReadLevel.LINEARIZABLE, stored -> {
+                    Change change = Change.decode(stored.value());
+                    if (change.state() == ChangeState.DRAFT || change.state() == ChangeState.REJECTED) return;
+                    for (ChangeEdit edit : change.edits())
+                        if (edit.application().equals(file.application())
+                                && edit.file().equals(file.file())) found.set(true);
+                })
+                .thenApply(done -> found.get());
     }
 
     private CompletableFuture<Long> put(

@@ -39,6 +39,8 @@ public final class SecretMarks {
 
     private static final Pattern WHOLE_FILE = Pattern.compile("\\{secret}(\r\n|\n|\r)?");
     private static final Pattern REST_OF_LINE = Pattern.compile("[^\r\n]*");
+    private static final Pattern BAD_ESCAPE =
+            Pattern.compile("(?i)unknown escape|escape sequence|tag or escape|hexadecimal digits");
     private static final String MARK_THE_FILE = "put " + MARK + " at the start of the file to encrypt all of it";
 
     private SecretMarks() {}
@@ -209,12 +211,19 @@ public final class SecretMarks {
             throw new InvalidDocumentException(
                     e.line(),
                     e.column(),
-                    "not valid " + format + " near a " + MARK + " mark (expected: "
-                            + (format == Format.XML
-                                    ? "&lt; and &amp; in the value, or a CDATA section"
-                                    : "the whole value in quotes, as in \"" + MARK + "value\"")
+                    "not valid " + format + " near a " + MARK + " mark (expected: " + suggestFix(format, e.problem())
                             + ")");
         }
+    }
+
+    /** Returns constant advice for a parser's message. Even the name of a key may be part of a secret. */
+    private static String suggestFix(Format format, String problem) {
+        if (problem.startsWith("key appears twice") || problem.startsWith("Duplicate ")) return "each key only once";
+        if (problem.startsWith("empty key") || problem.startsWith("empty name")) return "a key that is not empty";
+        if (format == Format.XML) return "&lt; and &amp; in the value, or a CDATA section";
+        if (BAD_ESCAPE.matcher(problem).find()) return "a valid escape, or two backslashes for one";
+        if (format == Format.PROPERTIES) return "name=value, within the size limits";
+        return "the whole value in quotes, as in \"" + MARK + "value\"";
     }
 
     /** Marks are renamed before parsing, which tells them from text that spells the same word with an escape. */
@@ -298,7 +307,10 @@ public final class SecretMarks {
         Matcher marks = MARKS.matcher(text);
         for (int position = 0; marks.find(position); ) {
             MarkedLine line = new MarkedLine(text, marks.start());
-            if (!line.endsSecretInProperties()) throw refuseContinuation(text, marks.start());
+            if (!line.endsSecretInProperties())
+                throw refuseContinuation(text, marks.start())
+                        .and(
+                                "write the next setting as name=value, because words with only a space between them may be part of the secret");
             position = line.end();
         }
     }

@@ -3,10 +3,12 @@ package dev.attune.config.edit;
 import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.Part;
 import dev.attune.model.Bytes;
 import dev.attune.model.text.TextFile;
+import dev.attune.model.text.UnreadableTextException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -110,7 +112,7 @@ final class ValueRewriter {
             boolean quoted = text.startsWith("\"", node.start) || text.startsWith("'", node.start);
             LiteralType type =
                     quoted || !DocumentEditor.hasTypes(file.format()) ? LiteralType.STRING : LiteralType.infer(value);
-            TextEdit replacement = editor.replace(node, value, type);
+            TextEdit replacement = fitEncoding(editor.replace(node, value, type));
             // The content is copied into its document, and then into the file.
             memory.count(3L * replacement.content().length());
             planned.add(replacement);
@@ -120,6 +122,19 @@ final class ValueRewriter {
             newByOld.computeIfAbsent(old, unused -> new LinkedHashSet<>()).add(value);
         }
         return planned;
+    }
+
+    /** An XML file may declare an encoding that lacks characters of the new value. */
+    private TextEdit fitEncoding(TextEdit edit) {
+        if (file.format() != Format.XML) return edit;
+        try {
+            Bytes unused = decoded.encoded(edit.content());
+            return edit;
+        } catch (UnreadableTextException e) {
+            // The longest reference for one char is "&#65533;".
+            memory.count(8L * edit.content().length());
+            return new TextEdit(edit.from(), edit.to(), XmlEditor.escapeToAscii(edit.content()));
+        }
     }
 
     private Document verify(Bytes content) {
@@ -143,6 +158,8 @@ final class ValueRewriter {
         NewValue wanted = written.get(key);
         if (wanted == null)
             return actual.equals(old) || newByOld.getOrDefault(old, Set.of()).contains(actual);
+        // White space around the text of an element is written, but the reader drops it.
+        if (file.format() == Format.XML && actual.equals(wanted.text.strip())) return true;
         // The reader normalizes a literal such as 1_000, which was written as it was given.
         return wanted.type != LiteralType.STRING || actual.equals(wanted.text);
     }

@@ -195,6 +195,16 @@ final class XmlEditor extends KeyEditor {
                 && text.substring(only.end, element.contentEnd).isBlank();
     }
 
+    /** Returns the content of a replacement with character references, which a CDATA section cannot contain. */
+    static String escapeToAscii(String content) {
+        String escaped = content.startsWith("<![CDATA[")
+                ? escape(content.substring("<![CDATA[".length(), content.length() - "]]>".length()))
+                : content;
+        StringBuilder result = new StringBuilder();
+        escaped.codePoints().forEach(c -> result.append(c < 128 ? Character.toString(c) : "&#" + c + ";"));
+        return result.toString();
+    }
+
     private static String escape(String value) {
         return value.replace("&", "&amp;")
                 .replace("<", "&lt;")

@@ -72,6 +72,31 @@ final class EditPropertiesTest {
     }
 
     @Test
+    void anyEncryptedSecret_canBeRevealed() {
+        String encrypted = "{sealed:1.k.app~AA}";
+        forEachFile((written, file) -> {
+            String key = pick(written.values).key();
+            String given = pick(List.of("", " ", "\n    ", "\u3000")) + pick(PIECES) + pick(PIECES) + pick(PIECES);
+            boolean element = file.format() == Format.XML && !key.contains("@");
+            String secret = element ? given.stripTrailing() : given;
+            Document marked = KeyEdits.apply(file, new KeyEdit(key, "{secret}" + secret, LiteralType.STRING, null));
+            Document stored;
+            try {
+                stored = SecretMarks.encrypt("file", file.format(), marked.bytes(), plaintext -> {
+                    assertThat(plaintext).isEqualTo(secret);
+                    return encrypted;
+                });
+            } catch (AttuneException refused) {
+                assertThat(refused).hasMessageContaining("may continue on the next line");
+                return;
+            }
+            Bytes revealed = KeyEdits.mapped(stored, (name, value) -> value.replace(encrypted, secret));
+
+            assertThat(file.withContent(revealed).keys()).containsEntry(key, element ? secret.strip() : secret);
+        });
+    }
+
+    @Test
     void newKeyOrElement_onlyInsertsBytes() {
         forEachFile((written, file) -> {
             String key = written.lists.isEmpty() || random.nextBoolean()

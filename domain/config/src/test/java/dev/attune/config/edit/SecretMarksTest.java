@@ -63,6 +63,18 @@ final class SecretMarksTest {
                 "a.properties | a=/api/{secret}/hunter2 | template",
                 "a.yaml | db:;  password: {secret}hunter2 | in quotes",
                 "a.json | {\"a\": \"{secret}x\" hunter2} | in quotes",
+                "a.yaml | hunter2: 1;hunter2: '{secret}x' | each key only once",
+                "a.json | {\"hunter2\": 1, \"hunter2\": \"{secret}x\"} | each key only once",
+                "a.toml | a = 1;a = '{secret}hunter2' | each key only once",
+                "a.json | {\"\": \"{secret}hunter2\"} | not empty",
+                "a.yaml | '': '{secret}hunter2' | not empty",
+                "a.json | {\"a\": \"{secret}\\hunter2\"} | two backslashes",
+                "a.json | {\"a\": \"{secret}\\uhunter2\"} | two backslashes",
+                "a.yaml | a: \"{secret}\\hunter2\" | two backslashes",
+                "a.yaml | a: \"{secret}\\Uhunter2xx\" | two backslashes",
+                "a.toml | a = \"{secret}\\hunter2\" | two backslashes",
+                "a.properties | a={secret}\\uhunter2 | two backslashes",
+                "a.properties | a={secret}x;b hunter2 | name=value",
                 "a.env | KEY=\"{secret}first;hunter2\" | start of the file",
                 "a.conf | key {secret}-----BEGIN KEY-----;hunter2 | start of the file",
                 "a.env | KEY={secret}\"first;hunter2\" | start of the file",
@@ -106,6 +118,18 @@ final class SecretMarksTest {
                     .hasMessageNotContaining("hunter2");
         String templates = "a=${SECRET}x\nb={SECRET}\nc=/api/{Secret}/x\n";
         assertThat(encrypt("a.properties", Bytes.utf8(templates)).text()).isEqualTo(templates);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'<q>{secret} abc</q>', abc", "<q>{secret}&#20013;</q>, 中", "<q><![CDATA[{secret}<]]>&#128512;</q>, <😀"
+    })
+    void xmlSecret_isRevealed_inAnEncodingWithoutItsCharacters(String element, String expected) {
+        Document stored =
+                encrypt("a.xml", Bytes.utf8("<?xml version='1.0' encoding='ISO-8859-1'?><r>" + element + "</r>"));
+
+        assertThat(stored.withContent(KeyEdits.mapped(stored, (key, value) -> plaintexts.get(0)))
+                        .keys())
+                .containsEntry("q", expected);
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param release the number of the current release in that overlay
  * @param revision the store revision at which that release became current
  * @param sha256 the digest of {@code text}, 64 hexadecimal digits
- * @param text the content, byte for byte as it was released
+ * @param text the content as it was released. Its secrets are decrypted only if the file has no keys
  * @param keys the flattened keys in document order, such as {@code a.b[0].c}; null for a format without keys. With
  *     layers, placeholders are unresolved and a second dollar sign escapes literal text. Without layers, the node has
  *     resolved them

@@ -327,7 +327,11 @@ public final class Config implements AutoCloseable {
         return Optional.ofNullable(file);
     }
 
-    /** Returns the content of a file, byte for byte as it was released. */
+    /**
+     * Returns the content of a file as it was released. In a file with keys, such as YAML, secrets stay encrypted as
+     * <code>{sealed:...}</code>. Read those secrets by key, or from {@link FileContent#keys()} of {@link #file}. A file
+     * without keys, which includes a file that is secret as a whole, is returned in plaintext.
+     */
     public Optional<Bytes> text(String name) {
         return file(name).map(FileContent::text);
     }

@@ -32,6 +32,7 @@ import dev.attune.http.HttpListener;
 import dev.attune.http.HttpOptions;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.RouteTable;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -89,7 +90,13 @@ public final class RunningFacade implements AutoCloseable {
         FileWrites writes = new FileWrites(keyspace, clock, FileService.TEXT_BYTES_MAX, secrets, workers);
         files = new FileService(writes);
         fileSettings = new SettingsService(new KeyspaceClient(keyspace), audit);
-        RolloutNode.Dependencies given = new RolloutNode.Dependencies(keyspace, workers, timer, () -> false, clock);
+        RolloutNode.Dependencies given = new RolloutNode.Dependencies(
+                keyspace,
+                workers,
+                timer,
+                () -> false,
+                clock,
+                MemoryBudget.ofHeap().rollouts());
         InstanceDirectory instances = InstanceDirectory.ofSingleNode(keyspace, clock);
         RolloutParts rollouts = new RolloutParts(given, writes, instances, audit, GuardCheck.NONE);
         Authorizer authorizer = token -> token.or(() -> Optional.ofNullable(options.get("anonymous")))

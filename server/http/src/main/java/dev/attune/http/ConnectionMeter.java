@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
@@ -27,6 +28,8 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     private static final AttributeKey<ConnectionMeter> KEY = AttributeKey.valueOf(ConnectionMeter.class, "meter");
     private static final int CONNECTION_BYTES = 12 << 10;
     private static final int REQUEST_BYTES = 2 << 10;
+    private static final int TLS_BYTES = 5 << 10;
+    private static final int HTTP2_STREAM_BYTES = 5 << 10;
     // Part of the cost of the connection, so that other clients' streams cannot block an ordinary request.
     private static final int INCLUDED_BYTES = 8 << 10;
     private static final int FIELD_BYTES = 144;
@@ -38,9 +41,12 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     // With HTTP/1, each request replaces the previous one.
     private final Map<Integer, Long> bytesByStream = new HashMap<>();
     private long requestBytes;
-    private boolean listening;
+    private final int tlsBytes;
+    // 0 unless the connection uses HTTP/2.
+    private int streamBytes;
 
-    private ConnectionMeter(MemoryBudget memory) {
+    private ConnectionMeter(MemoryBudget memory, boolean tls) {
+        tlsBytes = tls ? TLS_BYTES : 0;
         connection = memory.connections().reservation();
         requests = memory.subscriptions().reservation();
     }
@@ -62,8 +68,8 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
         Channel channel = ((ConnectionBase) raw.connection()).channel();
         ConnectionMeter meter = find(channel, memory);
         Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
-        if (http2 != null && !meter.listening) {
-            meter.listening = true;
+        if (http2 != null && meter.streamBytes == 0) {
+            meter.streamBytes = HTTP2_STREAM_BYTES;
             http2.connection().addListener(meter);
         }
         try {
@@ -85,7 +91,7 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     private static ConnectionMeter find(Channel channel, MemoryBudget memory) {
         ConnectionMeter known = channel.attr(KEY).get();
         if (known != null) return known;
-        ConnectionMeter meter = new ConnectionMeter(memory);
+        ConnectionMeter meter = new ConnectionMeter(memory, channel.pipeline().get(SslHandler.class) != null);
         channel.attr(KEY).set(meter);
         channel.closeFuture().addListener(closed -> {
             meter.connection.close();
@@ -95,8 +101,8 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     }
 
     private void count(int stream, @Nullable String uri, MultiMap headers) {
-        connection.require(CONNECTION_BYTES);
-        long bytes = REQUEST_BYTES;
+        connection.require((long) CONNECTION_BYTES + tlsBytes + streamBytes);
+        long bytes = (long) REQUEST_BYTES + streamBytes;
         if (uri != null)
             bytes += HeapSizes.estimate(uri)
                     + FIELD_BYTES * uri.chars().filter(each -> each == '&').count();
@@ -113,7 +119,7 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     }
 
     private void resize(long bytes) {
-        requests.require(Math.max(0, bytes - INCLUDED_BYTES));
+        requests.require(Math.max(0, bytes - INCLUDED_BYTES - streamBytes));
         requestBytes = bytes;
     }
 }

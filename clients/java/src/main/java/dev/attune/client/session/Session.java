@@ -438,9 +438,7 @@ public final class Session implements AutoCloseable {
             synchronized (stream) {
                 streamsById.remove(frame.id(), stream);
                 long delay = options.retry().delayMillis(stream.attempts++, random);
-                stream.reopenAtNanos = nanoClock.getAsLong() + delay * NANOS_PER_MILLI;
-                stream.waitsForReopen = true;
-                stream.openOn = null;
+                stream.scheduleReopen(frame, nanoClock.getAsLong() + delay * NANOS_PER_MILLI);
             }
             wake.run();
         }

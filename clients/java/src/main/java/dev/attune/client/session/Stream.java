@@ -1,5 +1,6 @@
 package dev.attune.client.session;
 
+import dev.attune.model.ErrorCode;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.ServerFrame;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * arrive on the connection's thread, which must not be blocked.
  */
 public abstract class Stream {
+    private static final System.Logger LOG = System.getLogger(Stream.class.getName());
+    private static final int REFUSALS_PER_WARNING = 60;
+
     /** Held while a frame is delivered, so that a handover resumes the stream after that frame. Taken before the stream's own lock. */
     final Object delivery = new Object();
 
@@ -19,6 +23,16 @@ public abstract class Stream {
     volatile long reopenAtNanos;
     volatile boolean waitsForReopen;
     int attempts;
+    private int refusals;
+
+    /** Handles a cancellation that may be retried. The caller holds this stream's lock. */
+    final void scheduleReopen(ServerFrame.Cancelled frame, long atNanos) {
+        if (frame.code() == ErrorCode.OVERLOADED && refusals++ % REFUSALS_PER_WARNING == 0)
+            LOG.log(System.Logger.Level.WARNING, "subscription or watch refused, retrying: " + frame.message());
+        reopenAtNanos = atNanos;
+        waitsForReopen = true;
+        openOn = null;
+    }
 
     /** How to open it now, continuing after what was received. */
     protected abstract ClientFrame open(long streamId);

@@ -53,10 +53,10 @@ final class FlagCache {
         String text = update.files().isEmpty()
                 ? FlagSet.EMPTY.text()
                 : ParseMeter.measureDelivery(() -> ServedText.of(update.files().get(0)));
-        if ((long) text.length() * WEIGHT > share.limit())
+        if ((long) text.length() * WEIGHT > share.idleLimit())
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
-                    "The flag file has more than " + share.limit() / WEIGHT
+                    "The flag file has more than " + share.idleLimit() / WEIGHT
                             + " characters, this node's limit (derived from ATTUNE_HEAP).");
         HashCode digest = Hashing.sha256().hashString(text, StandardCharsets.UTF_8);
         Parsed parsed = find(digest);

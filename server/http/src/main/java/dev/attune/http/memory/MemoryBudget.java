@@ -1,5 +1,6 @@
 package dev.attune.http.memory;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -22,7 +23,8 @@ public final class MemoryBudget {
     private static final long FIXED_BYTES = 64L << 20;
     // An edit holds several versions of a file.
     private static final long DOCUMENT_BYTES_MIN = 28L << 20;
-    private static final long CLIENT_STEP_BYTES = 4 << 20;
+    private static final long STEP_BYTES = 4 << 20;
+    private static final int LASTING_PERCENT = 60;
 
     private final MemoryShare requests;
     private final MemoryShare parsing;
@@ -36,30 +38,37 @@ public final class MemoryBudget {
     private final MemoryShare subscriptions;
     private final MemoryShare instances;
     private final MemoryShare connections;
+    private final MemoryShare catalog;
+    private final MemoryShare rollouts;
     private final List<MemoryShare> shares;
     private final MemoryShare documents;
     private final BulkRequestQueue bulkRequests;
 
     /** @param bytes returns the size of the budget, which may change */
     public MemoryBudget(LongSupplier bytes) {
-        connections = share("connections", bytes, 40);
-        subscriptions = share("subscriptions", bytes, 30);
-        instances = share("instances", bytes, 12);
-        List<MemoryShare> clients = List.of(connections, subscriptions, instances);
-        LongSupplier rest = () -> subtractClients(bytes.getAsLong(), clients);
-        requests = share("requests", rest, 12);
-        parsing = share("parsing", rest, 12);
-        writes = share("writes", rest, 6);
-        responses = share("responses", rest, 25);
-        files = share("files", rest, 20);
-        updates = share("updates", rest, 2);
-        signals = share("signals", rest, 15);
-        exports = share("exports", rest, 4);
-        scrapes = share("scrapes", rest, 4);
+        List<MemoryShare> lasting = new ArrayList<>();
+        // The higher total lets an operator connect and roll out when the others are full.
+        connections = addLasting(lasting, "connections", bytes, 40, LASTING_PERCENT + 5);
+        subscriptions = addLasting(lasting, "subscriptions", bytes, 30, LASTING_PERCENT);
+        instances = addLasting(lasting, "instances", bytes, 12, LASTING_PERCENT);
+        catalog = addLasting(lasting, "catalog", bytes, 35, LASTING_PERCENT);
+        rollouts = addLasting(lasting, "rollouts", bytes, 10, LASTING_PERCENT + 5);
+        // In steps, so that the limits do not change with every connection.
+        LongSupplier rest =
+                () -> Math.max(bytes.getAsLong() / 8, bytes.getAsLong() - sumUsed(lasting) / STEP_BYTES * STEP_BYTES);
+        requests = share("requests", bytes, rest, 12);
+        parsing = share("parsing", bytes, rest, 12);
+        writes = share("writes", bytes, rest, 6);
+        responses = share("responses", bytes, rest, 25);
+        files = share("files", bytes, rest, 20);
+        updates = share("updates", bytes, rest, 2);
+        signals = share("signals", bytes, rest, 15);
+        exports = share("exports", bytes, rest, 4);
+        scrapes = share("scrapes", bytes, rest, 4);
         List<MemoryShare> fixed =
                 List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes);
         documents = new MemoryShare("documents", () -> calculateRemainder(rest.getAsLong(), fixed));
-        shares = Stream.of(clients, fixed, List.of(documents))
+        shares = Stream.of(lasting, fixed, List.of(documents))
                 .flatMap(List::stream)
                 .toList();
         bulkRequests = new BulkRequestQueue(bytes);
@@ -76,20 +85,31 @@ public final class MemoryBudget {
         return ofHeap(() -> 0);
     }
 
-    private static MemoryShare share(String name, LongSupplier bytes, int percent) {
-        return new MemoryShare(name, () -> bytes.getAsLong() / 100 * percent);
+    private static MemoryShare share(String name, LongSupplier bytes, LongSupplier rest, int percent) {
+        return new MemoryShare(name, () -> rest.getAsLong() / 100 * percent, () -> bytes.getAsLong() / 100 * percent);
     }
 
-    /** Subtracts what connected clients hold, in steps, so that the limits do not change with every connection. */
-    private static long subtractClients(long budget, List<MemoryShare> clients) {
+    /** Adds a share for long-lived state. It stops growing at its own percentage, or when all such shares together reach the total. */
+    private static MemoryShare addLasting(
+            List<MemoryShare> lasting, String name, LongSupplier bytes, int percent, int totalPercent) {
+        int own = lasting.size();
+        lasting.add(new MemoryShare(name, () -> {
+            long onePercent = bytes.getAsLong() / 100;
+            long others = sumUsed(lasting) - lasting.get(own).used();
+            return Math.max(onePercent, Math.min(onePercent * percent, onePercent * totalPercent - others));
+        }));
+        return lasting.get(own);
+    }
+
+    private static long sumUsed(List<MemoryShare> shares) {
         long used = 0;
-        for (MemoryShare each : clients) used += each.used();
-        return Math.max(budget / 8, budget - used / CLIENT_STEP_BYTES * CLIENT_STEP_BYTES);
+        for (MemoryShare each : shares) used += each.used();
+        return used;
     }
 
     /** Returns what the other shares leave unused, up to a quarter of the budget. */
     private static long calculateRemainder(long budget, List<MemoryShare> others) {
-        long unused = budget - others.stream().mapToLong(MemoryShare::used).sum();
+        long unused = budget - sumUsed(others);
         return Math.max(DOCUMENT_BYTES_MIN, Math.min(budget / 4, unused));
     }
 
@@ -138,6 +158,16 @@ public final class MemoryBudget {
         return scrapes;
     }
 
+    /** The names and release numbers of the files of subscribed applications, which cannot be evicted. */
+    public MemoryShare catalog() {
+        return catalog;
+    }
+
+    /** The rollouts that are running or queued. */
+    public MemoryShare rollouts() {
+        return rollouts;
+    }
+
     /** Client connections. */
     public MemoryShare connections() {
         return connections;
@@ -164,7 +194,7 @@ public final class MemoryBudget {
 
     /** Returns the largest result of one read. */
     public long readBytesMax() {
-        return responses.limit() / READ_WEIGHT;
+        return responses.idleLimit() / READ_WEIGHT;
     }
 
     public List<MemoryShare> shares() {

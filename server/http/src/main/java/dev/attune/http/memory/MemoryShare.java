@@ -28,6 +28,7 @@ public final class MemoryShare {
 
     private final String name;
     private final LongSupplier limit;
+    private final LongSupplier idleLimit;
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong late = new AtomicLong();
     private final Map<Runnable, Long> waiters = new LinkedHashMap<>();
@@ -36,10 +37,17 @@ public final class MemoryShare {
     private volatile long lastRefusalNanos;
     private long small;
     private long large;
+    // Their sum. Shares derive their limits from each other, so reading it must take no lock.
+    private volatile long used;
     // The reservations whose results are being turned into responses.
     private long encoding;
 
     public MemoryShare(String name, LongSupplier limit) {
+        this(name, limit, limit);
+    }
+
+    MemoryShare(String name, LongSupplier limit, LongSupplier idleLimit) {
+        this.idleLimit = idleLimit;
         this.name = name;
         this.limit = limit;
     }
@@ -52,8 +60,13 @@ public final class MemoryShare {
         return limit.getAsLong();
     }
 
-    public synchronized long used() {
-        return small + large;
+    /** Returns the limit without connected clients. Only this may cause {@code TOO_LARGE} on a stream, because clients do not retry that. */
+    public long idleLimit() {
+        return idleLimit.getAsLong();
+    }
+
+    public long used() {
+        return used;
     }
 
     /** Returns how often something was refused, dropped or evicted because this share was full. */
@@ -201,6 +214,7 @@ public final class MemoryShare {
         }
         synchronized (this) {
             if (arrays.merge(array, 1, Integer::sum) == 1) large += array.length;
+            used = small + large;
         }
         return () -> {
             boolean last;
@@ -217,6 +231,7 @@ public final class MemoryShare {
             add(from, -1);
             boolean fits = force || to <= from || hasRoom(to);
             add(fits ? to : from, 1);
+            used = small + large;
             if (to >= from || waiters.isEmpty()) return fits;
             woken = takeWaiters();
         }

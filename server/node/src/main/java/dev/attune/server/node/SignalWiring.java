@@ -78,7 +78,8 @@ final class SignalWiring {
                 core.threads().workers(),
                 core.threads().timer(),
                 () -> core.status().isLeader(),
-                clock);
+                clock,
+                core.host().memory().rollouts());
         return new RolloutParts(
                 dependencies,
                 writes,

@@ -7,6 +7,8 @@ import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.subscribe.SubscriptionService;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
@@ -58,6 +60,7 @@ public final class RolloutNode implements Voters {
     private final ScheduledExecutorService timer;
     private final BooleanSupplier leading;
     private final RolloutMetrics meters;
+    private final Reservation held;
     private final ActiveRollouts rollouts = new ActiveRollouts();
     private final RolloutAgent agent;
     private final RolloutController controller;
@@ -65,6 +68,7 @@ public final class RolloutNode implements Voters {
     private final AtomicLong names = new AtomicLong();
     // All below: lane only.
     private boolean settling;
+    private boolean recordsChanged;
     // Whether something has come that the coordinator rests on; what instances answer is none of it before it is
     // stored.
     private boolean toMove;
@@ -86,7 +90,8 @@ public final class RolloutNode implements Voters {
             Executor workers,
             ScheduledExecutorService timer,
             BooleanSupplier leading,
-            Clock clock) {}
+            Clock clock,
+            MemoryShare memory) {}
 
     RolloutNode(Dependencies given, TransitionWriter writer, Enrolment enrolment, RolloutMetrics meters) {
         this.keyspace = given.keyspace();
@@ -94,6 +99,7 @@ public final class RolloutNode implements Voters {
         this.timer = given.timer();
         this.leading = given.leading();
         this.meters = meters;
+        this.held = given.memory().reservation();
         this.lane = new OrderedExecutor(given.workers(), this::failed);
         this.agent = new RolloutAgent(rollouts, reads, given.clock(), lane, this::later, this::settleSoon, meters);
         RolloutController.Host host = new RolloutController.Host(
@@ -185,6 +191,11 @@ public final class RolloutNode implements Voters {
             settling = false;
             agent.settle();
             meters.running(rollouts.all().size());
+            if (recordsChanged)
+                held.resize(rollouts.all().values().stream()
+                        .mapToLong(RolloutSizes::estimate)
+                        .sum());
+            recordsChanged = false;
             if (!toMove) return;
             toMove = false;
             if (!rollouts.isEmpty() && leads()) controller.settle();
@@ -232,6 +243,7 @@ public final class RolloutNode implements Voters {
     private void loaded(Loading loading) {
         unwatch();
         rollouts.clear();
+        recordsChanged = true;
         controller.forget();
         agent.restart();
         for (KeyValue each : loading.found) changed(new Event(each, null));
@@ -247,7 +259,10 @@ public final class RolloutNode implements Voters {
 
     private void changed(Event event) {
         rollouts.changed(event).ifPresent(address -> {
-            if (address instanceof RolloutKeys.Address.OfRecord) waiting.moved(address.rollout());
+            if (address instanceof RolloutKeys.Address.OfRecord) {
+                recordsChanged = true;
+                waiting.moved(address.rollout());
+            }
             agent.changed(address);
         });
     }

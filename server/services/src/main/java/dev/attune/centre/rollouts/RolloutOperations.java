@@ -19,6 +19,7 @@ import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.http.Json;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -75,7 +76,7 @@ public final class RolloutOperations {
     }
 
     /** What of the node's rollouts it asks. */
-    record Around(Enrolment enrolment, Follow follow, GuardCheck guards) {}
+    record Around(Enrolment enrolment, Follow follow, GuardCheck guards, MemoryShare memory) {}
 
     RolloutOperations(
             KeyspaceClient reads, FileBatch batch, Audit audit, Clock clock, TransitionWriter writer, Around around) {
@@ -222,6 +223,8 @@ public final class RolloutOperations {
                     request.lostAfterMillis(),
                     load.change());
             RolloutRecord record = RolloutRecord.created(number, what, start.phase, now);
+            // The node counts all rollouts as one large amount, so the reserve for small amounts would never run out.
+            around.memory.requireRoom(MemoryShare.SMALL_BYTES + RolloutSizes.estimateRecord(record));
             long countRevision = counted.map(KeyValue::modRevision).orElse(0L);
             Operation.Txn txn = txn(record, planned, load, request.guards(), countRevision);
             return requireStagesFit(record).thenCompose(fit -> reads.run(txn)).thenCompose(done -> {

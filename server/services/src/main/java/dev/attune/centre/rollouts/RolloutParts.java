@@ -37,7 +37,7 @@ public final class RolloutParts {
                 audit,
                 given.clock(),
                 writer,
-                new RolloutOperations.Around(enrolment, node::moved, guards));
+                new RolloutOperations.Around(enrolment, node::moved, guards, given.memory()));
         rollouts = new RolloutService(service, writes);
     }
 

@@ -8,6 +8,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -64,6 +65,7 @@ final class ApplicationFollower {
     private final FileCache cache;
     private final MemoryBudget memory;
     private final OrderedExecutor lane;
+    private final Reservation catalog;
 
     // All below: lane only.
     private final ApplicationState state;
@@ -114,6 +116,7 @@ final class ApplicationFollower {
         this.keyspace = keyspace;
         this.state = new ApplicationState(application, cache);
         this.secrets = secrets;
+        this.catalog = memory.catalog().reservation();
         this.reader = new ApplicationReader(keyspace, cache, environment, application);
         this.lane = new OrderedExecutor(
                 task -> cache.executorFor(parsedBytes(), workers).execute(task), this::fail);
@@ -211,6 +214,7 @@ final class ApplicationFollower {
     void stop() {
         lane.execute(() -> {
             stopped = true;
+            catalog.close();
             unwatch();
         });
     }
@@ -248,10 +252,12 @@ final class ApplicationFollower {
     private void loaded(ApplicationReader.Result loaded, List<Subscriber> batch) {
         long before = untold.isEmpty() ? state.revision() : told;
         Set<Coordinate> present = new HashSet<>();
+        List<ApplicationState.Entry> entries = new ArrayList<>();
         for (ApplicationReader.Found found : loaded.files()) {
             present.add(found.file());
-            entry(found.file(), found.pointer(), found.releases()).ifPresent(state::put);
+            entry(found.file(), found.pointer(), found.releases()).ifPresent(entries::add);
         }
+        state.putAll(entries, catalog);
         state.dropOthers(present, loaded.revision());
         applications = loaded.applications();
         moved(loaded.revision());
@@ -383,7 +389,7 @@ final class ApplicationFollower {
             }
             entries.add(entry.get());
         }
-        entries.forEach(state::put);
+        state.putAll(entries, catalog);
         if (!applications.containsAll(state.applications())) {
             reload();
             return;
@@ -455,8 +461,12 @@ final class ApplicationFollower {
     }
 
     private void fail(RuntimeException failure) {
-        LOG.error(
-                "event=subscription-follower-failed environment={} application={}", environment, application, failure);
+        if (!(failure instanceof AttuneException known && known.code() == ErrorCode.OVERLOADED))
+            LOG.error(
+                    "event=subscription-follower-failed environment={} application={}",
+                    environment,
+                    application,
+                    failure);
         unwatch();
         loading = false;
         barrierRunning = false;

@@ -4,6 +4,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.resolve.FileName;
 import dev.attune.http.memory.LargeWork;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
@@ -25,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * history. One thread.
  */
 final class ApplicationState {
+    // The entry of a file, its maps and its cache slot.
+    private static final int ENTRY_BYTES = 500;
+    private static final int POINTER_WEIGHT = 4;
+
     private final String application;
     /** By application and file name, then cluster. */
     private final Map<FileName, Map<String, Entry>> files = new HashMap<>();
@@ -39,6 +44,7 @@ final class ApplicationState {
 
     private final FileCache cache;
     private long revision;
+    private long entryBytes;
     private volatile long parsedBytes;
     // The size at which an update was last found to be large.
     private volatile long expandedBytes;
@@ -58,6 +64,15 @@ final class ApplicationState {
     record Entry(Coordinate file, long revision, @Nullable Pointer pointer, Map<Long, Loaded> releases) {
         static Entry deleted(Coordinate file, long revision) {
             return new Entry(file, revision, null, Map.of());
+        }
+
+        /** Estimates the memory of this entry, without the parsed releases. */
+        long estimateBytes() {
+            return ENTRY_BYTES
+                    + 2L * file.toString().length()
+                    + (pointer == null
+                            ? 0
+                            : (long) POINTER_WEIGHT * pointer.encode().size());
         }
 
         /** Whether somebody may not get the file from here, because a rollout makes or deletes it. */
@@ -91,9 +106,21 @@ final class ApplicationState {
         revision = Math.max(revision, to);
     }
 
+    /** Counts entries and puts them. If there are new files that do not fit, this fails with {@code OVERLOADED} and changes nothing. */
+    void putAll(List<Entry> entries, Reservation held) {
+        long added = 0;
+        for (Entry each : entries)
+            if (entry(new FileName(each.file.application(), each.file.file()), each.file.cluster()) == null)
+                added += each.estimateBytes();
+        if (added > 0) held.require(entryBytes + added);
+        entries.forEach(this::put);
+        held.resize(entryBytes);
+    }
+
     void put(Entry entry) {
         FileName name = new FileName(entry.file.application(), entry.file.file());
         Entry former = files.computeIfAbsent(name, n -> new HashMap<>()).put(entry.file.cluster(), entry);
+        entryBytes += entry.estimateBytes() - (former == null ? 0 : former.estimateBytes());
         long total = parsedBytes;
         for (Loaded each : entry.releases.values()) total += each.bytes();
         for (Loaded each : former == null ? List.<Loaded>of() : former.releases.values()) {

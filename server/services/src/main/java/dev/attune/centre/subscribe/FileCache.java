@@ -64,9 +64,9 @@ final class FileCache {
         return updateBytes <= share.limit() * UPDATE_FACTOR;
     }
 
-    /** Fails with {@code TOO_LARGE} unless the size is permitted. */
+    /** Fails with {@code TOO_LARGE} unless the size is permitted, or with {@code OVERLOADED} if it would be with fewer clients. */
     void requireSize(String application, long updateBytes) {
-        long max = share.limit() * UPDATE_FACTOR;
+        long max = share.idleLimit() * UPDATE_FACTOR;
         if (updateBytes > max) {
             share.countRefusal();
             throw new AttuneException(
@@ -75,6 +75,7 @@ final class FileCache {
                             + " bytes of memory, this node's limit for one subscription."
                             + " Subscribe to fewer files, or raise ATTUNE_HEAP.");
         }
+        if (!permits(updateBytes)) throw share.refusal();
     }
 
     /** Evicts until {@code needed} more bytes fit. The most recently used value stays, so that its user can finish. */

@@ -214,8 +214,13 @@ final class ServicesTest {
         FileWrites writes = new FileWrites(store, Clock.systemUTC());
         FileService files = new FileService(writes);
         InstanceDirectory instances = InstanceDirectory.ofSingleNode(store, Clock.systemUTC());
-        RolloutNode.Dependencies given =
-                new RolloutNode.Dependencies(store, Runnable::run, timer, () -> false, Clock.systemUTC());
+        RolloutNode.Dependencies given = new RolloutNode.Dependencies(
+                store,
+                Runnable::run,
+                timer,
+                () -> false,
+                Clock.systemUTC(),
+                MemoryBudget.ofHeap().rollouts());
         RolloutParts rollouts = new RolloutParts(given, writes, instances, audit, GuardCheck.NONE);
         rollouts(rollouts.rollouts());
         cluster(new ClusterService(willing(), new AuditLog(reads, audit)));

@@ -16,6 +16,7 @@ import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -170,6 +171,38 @@ final class FileCacheTest {
         assertThat(touched).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(instances);
         assertThat(share.refused()).as("evictions").isPositive();
         assertThat(share.used()).isZero();
+    }
+
+    @Test
+    void fullCatalog_refusesFurtherApplications_andStillDeliversReleases() {
+        for (int i = 0; i < 30; i++) put("f" + i + ".txt", "1");
+        Reservation others = memory.catalog().reserve(memory.catalog().limit());
+        assertThat(first("app", Set.of()))
+                .isInstanceOfSatisfying(SubscriptionMessage.Ended.class, ended -> assertThat(ended.message())
+                        .contains("memory for catalog"));
+
+        others.resize(0);
+        RecordingSink sink = new RecordingSink();
+        var subscription = subscriptions
+                .subscribe(ADA, new SubscriptionService.Wish(InstanceSpec.of("i", "prod", "app"), Set.of(), false, 0))
+                .apply(sink);
+        await().atMost(Duration.ofMinutes(1)).until(() -> sink.config().size() == 30);
+        assertThat(memory.catalog().used()).isGreaterThan(20_000);
+
+        others.resize(memory.catalog().limit());
+        put("f0.txt", "2");
+        await().atMost(Duration.ofMinutes(1)).until(() -> sink.config().containsValue("default:2"));
+        subscription.close();
+    }
+
+    @Test
+    void updateThatFitsOnlyWithFewerClients_mayBeRetried() {
+        MemoryBudget busy = new MemoryBudget(() -> 100L << 20);
+        busy.connections().reservation().resize(40L << 20);
+
+        assertThatThrownBy(() -> new FileCache(busy.files()).requireSize("app", 30L << 20))
+                .isInstanceOfSatisfying(
+                        AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.OVERLOADED));
     }
 
     private void put(String file, String content) {

@@ -124,6 +124,36 @@ final class ParsingLoadIT {
         }
     }
 
+    @Test
+    void unfinishedRollouts_areRefusedAboveTheirShare_untilOthersEnd() throws Exception {
+        String rollouts = "/api/v1/envs/prod/rollouts";
+        IntFunction<String> body = number ->
+                "{\"strategy\": \"progressive\", \"taken\": \"queue\", \"stages\": [{\"count\": 1, \"seconds\": 3600}], \"files\": ["
+                        + join(
+                                        1_000,
+                                        i -> ",{\"application\": \"orders\", \"file\": \"" + "n".repeat(120) + i
+                                                + ".txt\", \"text\": \"" + number + "\"}")
+                                .substring(1)
+                        + "]}";
+        try (ServerCluster cluster = prepare()) {
+            RestClient api = start(cluster, "128m");
+            try (Stream<String> unused = api.get(
+                            APPS + "orders/subscribe?instance=i1", HttpResponse.BodyHandlers.ofLines())
+                    .body()) {
+                int number = 0;
+                HttpResponse<String> response;
+                do response = api.send("POST", rollouts, body.apply(++number));
+                while (response.statusCode() < 300 && number < 10);
+                assertThat(response.body()).contains("OVERLOADED", "memory for rollouts");
+
+                for (int queued = 2; queued < number; queued++)
+                    api.call("POST", rollouts + "/" + queued + "/abort", "");
+                await().atMost(TIMEOUT)
+                        .until(() -> api.send("POST", rollouts, body.apply(0)).statusCode() < 300);
+            }
+        }
+    }
+
     private static String readFirstUpdate(RestClient api) throws Exception {
         try (Stream<String> lines = api.get(APPS + "orders/subscribe", HttpResponse.BodyHandlers.ofLines())
                 .body()) {

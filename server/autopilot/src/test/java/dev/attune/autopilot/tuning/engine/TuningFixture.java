@@ -37,6 +37,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
@@ -123,7 +124,13 @@ final class TuningFixture implements AutoCloseable {
         Audit audit = new Audit(clock);
 
         rollouts = new SteppedRollouts(reads, audit, clock);
-        RolloutNode.Dependencies node = new RolloutNode.Dependencies(keyspace, Runnable::run, timer, () -> true, clock);
+        RolloutNode.Dependencies node = new RolloutNode.Dependencies(
+                keyspace,
+                Runnable::run,
+                timer,
+                () -> true,
+                clock,
+                MemoryBudget.ofHeap().rollouts());
         PolicyCache shelf = writes.policyCache();
         services = new TuningServices(
                 reads,

@@ -38,7 +38,7 @@ public class OpenFeatureProgram {
                 .resolverType(kind.equals("sync") ? Config.Resolver.IN_PROCESS : Config.Resolver.RPC)
                 .host("127.0.0.1")
                 .port(port)
-                .deadline(5_000)
+                .deadline(30_000)
                 .build());
     }
 

@@ -257,7 +257,7 @@ final class ApplicationFollower {
             present.add(found.file());
             entry(found.file(), found.pointer(), found.releases()).ifPresent(entries::add);
         }
-        state.putAll(entries, catalog);
+        state.putAll(entries, memory.catalog(), catalog);
         state.dropOthers(present, loaded.revision());
         applications = loaded.applications();
         moved(loaded.revision());
@@ -389,7 +389,7 @@ final class ApplicationFollower {
             }
             entries.add(entry.get());
         }
-        state.putAll(entries, catalog);
+        state.putAll(entries, memory.catalog(), catalog);
         if (!applications.containsAll(state.applications())) {
             reload();
             return;

@@ -4,6 +4,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.resolve.FileName;
 import dev.attune.http.memory.LargeWork;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
@@ -107,11 +108,13 @@ final class ApplicationState {
     }
 
     /** Counts entries and puts them. If there are new files that do not fit, this fails with {@code OVERLOADED} and changes nothing. */
-    void putAll(List<Entry> entries, Reservation held) {
+    void putAll(List<Entry> entries, MemoryShare share, Reservation held) {
         long added = 0;
         for (Entry each : entries)
             if (entry(new FileName(each.file.application(), each.file.file()), each.file.cluster()) == null)
                 added += each.estimateBytes();
+        // A reservation that is alone in its share could otherwise grow without limit.
+        if (added > 0 && entryBytes > share.limit()) throw share.refusal();
         if (added > 0) held.require(entryBytes + added);
         entries.forEach(this::put);
         held.resize(entryBytes);

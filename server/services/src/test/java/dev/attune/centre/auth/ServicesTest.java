@@ -66,6 +66,7 @@ import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -214,13 +215,8 @@ final class ServicesTest {
         FileWrites writes = new FileWrites(store, Clock.systemUTC());
         FileService files = new FileService(writes);
         InstanceDirectory instances = InstanceDirectory.ofSingleNode(store, Clock.systemUTC());
-        RolloutNode.Dependencies given = new RolloutNode.Dependencies(
-                store,
-                Runnable::run,
-                timer,
-                () -> false,
-                Clock.systemUTC(),
-                MemoryBudget.ofHeap().rollouts());
+        MemoryShare share = MemoryBudget.ofHeap().rollouts();
+        var given = new RolloutNode.Dependencies(store, Runnable::run, timer, () -> false, Clock.systemUTC(), share);
         RolloutParts rollouts = new RolloutParts(given, writes, instances, audit, GuardCheck.NONE);
         rollouts(rollouts.rollouts());
         cluster(new ClusterService(willing(), new AuditLog(reads, audit)));

@@ -137,9 +137,10 @@ final class ParsingLoadIT {
                         + "]}";
         try (ServerCluster cluster = prepare()) {
             RestClient api = start(cluster, "128m");
-            try (Stream<String> unused = api.get(
+            try (Stream<String> events = api.get(
                             APPS + "orders/subscribe?instance=i1", HttpResponse.BodyHandlers.ofLines())
                     .body()) {
+                assertThat(events.iterator()).hasNext();
                 int number = 0;
                 HttpResponse<String> response;
                 do response = api.send("POST", rollouts, body.apply(++number));

@@ -38,7 +38,8 @@ public class OpenFeatureProgram {
                 .resolverType(kind.equals("sync") ? Config.Resolver.IN_PROCESS : Config.Resolver.RPC)
                 .host("127.0.0.1")
                 .port(port)
-                .deadline(30_000)
+                // These providers cannot send a key. Where one is needed, they fail only after the deadline.
+                .deadline(key.isEmpty() ? 30_000 : 5_000)
                 .build());
     }
 

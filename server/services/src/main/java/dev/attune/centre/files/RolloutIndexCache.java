@@ -25,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 public final class RolloutIndexCache {
     private static final int ENVIRONMENTS_MAX = 16;
     private static final int ENDED_FILES_MAX = 50_000;
+    private static final long ENDED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 24;
+    private static final int FILE_BYTES = 300;
 
     private final SoftCache<String, Index> indexes = new SoftCache<>(ENVIRONMENTS_MAX);
 
@@ -62,12 +64,15 @@ public final class RolloutIndexCache {
         private final List<RolloutRecord> records = new ArrayList<>();
         private final Map<Coordinate, Map<Long, RolloutRecord>> byFile = new HashMap<>();
         private int endedFiles;
+        private long endedBytes;
 
         void add(KeyValue stored) {
             RolloutRecord record = RolloutRecordCodec.decodeRecord(stored.value());
             if (record.phase().isEnd()) {
                 endedFiles += record.plan().files().size();
-                if (endedFiles > ENDED_FILES_MAX) return;
+                for (FileMove each : record.plan().files())
+                    endedBytes += FILE_BYTES + each.file().toString().length();
+                if (endedFiles > ENDED_FILES_MAX || endedBytes > ENDED_BYTES_MAX) return;
             }
             records.add(record);
             for (FileMove move : record.plan().files())

@@ -24,7 +24,6 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +44,7 @@ public final class TimelineService {
     private static final int COMPARED_BYTES = 3 << 20;
     // The objects of a changed key, without its text.
     private static final int KEY_BYTES = 200;
+    private static final int ENTRY_BYTES = 500;
 
     private final FileService files;
     private final ChangeService changes;
@@ -85,32 +85,41 @@ public final class TimelineService {
 
     private CompletableFuture<Page> readPage(
             Principal caller, String environment, String application, long beforeMillis, int limit) {
+        TimelinePageBuilder page = new TimelinePageBuilder(beforeMillis, limit);
+        return files.list(caller, environment, application, ReadLevel.LINEARIZABLE)
+                .thenCompose(listing -> {
+                    ReadLevel level = ReadLevel.atLeast(listing.revision());
+                    // One file at a time, so that the memory does not grow with the number of files.
+                    CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+                    for (FileListing.Entry each : listing.files()) {
+                        Coordinate file = each.file();
+                        all = all.thenCompose(done -> releases(caller, file, 0, beforeMillis, level))
+                                .thenAccept(read -> {
+                                    page.dropBefore(read.completeMillis);
+                                    read.entries.forEach(page::add);
+                                });
+                    }
+                    return all;
+                })
+                .thenCompose(done -> completePage(caller, environment, application, page));
+    }
+
+    /** Adds the entries that are not releases, and the origins of the releases. */
+    private CompletableFuture<Page> completePage(
+            Principal caller, String environment, String application, TimelinePageBuilder builder) {
         var decided = decisions.newest(caller, environment, application);
         var moved = rollouts.list(caller, environment);
         var changed = changes.list(caller, environment);
-        return files.list(caller, environment, application, ReadLevel.LINEARIZABLE)
-                .thenCompose(listing -> {
-                    List<CompletableFuture<Releases>> read = new ArrayList<>();
-                    for (FileListing.Entry each : listing.files())
-                        read.add(releases(caller, each.file(), 0, beforeMillis));
-                    CompletableFuture<?>[] all = read.toArray(CompletableFuture[]::new);
-                    return CompletableFuture.allOf(CompletableFuture.allOf(all), decided, moved, changed)
-                            .thenApply(done -> {
-                                Origins origins = new Origins();
-                                moved.join().forEach(origins::rollout);
-                                changed.join().forEach(each -> origins.change(environment, each));
-                                decided.join().forEach(origins::decision);
-                                List<TimelineEntry> entries = new ArrayList<>();
-                                long complete = 0;
-                                for (CompletableFuture<Releases> each : read) {
-                                    complete = Math.max(complete, each.join().completeMillis);
-                                    for (TimelineEntry one : each.join().entries) entries.add(origins.named(one));
-                                }
-                                entries.addAll(unmade(decided.join()));
-                                entries.addAll(failed(moved.join(), application));
-                                return page(entries, complete, beforeMillis, limit);
-                            });
-                });
+        return CompletableFuture.allOf(decided, moved, changed).thenApply(done -> {
+            unmade(decided.join()).forEach(builder::add);
+            addUncommitted(moved.join(), application, builder);
+            Page page = builder.build();
+            Origins origins = new Origins(page.entries);
+            moved.join().forEach(origins::rollout);
+            changed.join().forEach(each -> origins.change(environment, each));
+            decided.join().forEach(origins::decision);
+            return new Page(page.entries.stream().map(origins::named).toList(), page.beforeMillis);
+        });
     }
 
     /**
@@ -120,15 +129,16 @@ public final class TimelineService {
      */
     private record Releases(List<TimelineEntry> entries, long completeMillis) {}
 
-    private CompletableFuture<Releases> releases(Principal caller, Coordinate file, long before, long beforeMillis) {
-        return files.history(caller, file, before, RELEASES, ReadLevel.LINEARIZABLE, ReleaseSummary::of)
+    private CompletableFuture<Releases> releases(
+            Principal caller, Coordinate file, long before, long beforeMillis, ReadLevel level) {
+        return files.history(caller, file, before, RELEASES, level, ReleaseSummary::of)
                 .thenCompose(history -> {
                     List<ReleaseSummary> read = history.releases();
                     boolean more = history.before() > 0;
                     List<ReleaseSummary> wanted = read.stream()
                             .dropWhile(each -> each.timeMillis() >= beforeMillis)
                             .toList();
-                    if (more && wanted.isEmpty()) return releases(caller, file, history.before(), beforeMillis);
+                    if (more && wanted.isEmpty()) return releases(caller, file, history.before(), beforeMillis, level);
                     long oldest = more ? wanted.get(wanted.size() - 1).timeMillis() : 0;
                     return CompletableFuture.completedFuture(new Releases(
                             wanted.stream()
@@ -183,7 +193,7 @@ public final class TimelineService {
         private CompletableFuture<Void> add(TimelineEntry entry) {
             if (full && mayEndBefore(entry)) return CompletableFuture.completedFuture(null);
             if (entry.number() == 0)
-                return CompletableFuture.completedFuture(entry).thenAccept(done::add);
+                return CompletableFuture.completedFuture(entry).thenAccept(same -> append(entry, List.of()));
             return files.read(caller, entry.file(), entry.number(), ReadLevel.STALE)
                     .thenCompose(after -> compareWithParent(entry.file(), after))
                     .exceptionally(failure -> {
@@ -201,6 +211,9 @@ public final class TimelineService {
         }
 
         private void append(TimelineEntry entry, List<KeyDiff.Entry> keys) {
+            resultBytes += ENTRY_BYTES
+                    + (long) MemoryBudget.READ_WEIGHT
+                            * (entry.file().file().length() + entry.text().length());
             for (KeyDiff.Entry each : keys)
                 resultBytes += KEY_BYTES + (long) MemoryBudget.READ_WEIGHT * each.countCharacters();
             boolean fits =
@@ -255,13 +268,12 @@ public final class TimelineService {
     }
 
     /** Rollouts that are under way or went back; those that committed stand beside their releases. */
-    private static List<TimelineEntry> failed(List<RolloutRecord> rollouts, String application) {
-        List<TimelineEntry> entries = new ArrayList<>();
+    private static void addUncommitted(List<RolloutRecord> rollouts, String application, TimelinePageBuilder page) {
         for (RolloutRecord each : rollouts) {
             if (each.phase() == Phase.COMMITTED) continue;
             for (FileMove move : each.plan().files())
                 if (move.file().application().equals(application))
-                    entries.add(new TimelineEntry(
+                    page.add(new TimelineEntry(
                             each.times().phaseMillis(),
                             move.file(),
                             each.phase().name(),
@@ -272,26 +284,16 @@ public final class TimelineService {
                             TimelineEntry.Origin.NONE.ofRollout(each.number()),
                             ""));
         }
-        return entries;
-    }
-
-    private static Page page(List<TimelineEntry> all, long completeMillis, long beforeMillis, int limit) {
-        List<TimelineEntry> entries = all.stream()
-                .filter(each -> each.atMillis() < beforeMillis && each.atMillis() >= completeMillis)
-                .sorted(Comparator.comparingLong(TimelineEntry::atMillis).reversed())
-                .toList();
-        int end = Math.min(limit, entries.size());
-        // What happened in one millisecond stays together, so that its time is enough to go on.
-        while (end > 0
-                && end < entries.size()
-                && entries.get(end).atMillis() == entries.get(end - 1).atMillis()) end++;
-        long next = end < entries.size() ? entries.get(end).atMillis() + 1 : completeMillis;
-        return new Page(entries.subList(0, end), next);
     }
 
     /** What brought each release. */
     private static final class Origins {
         private final Map<String, TimelineEntry.Origin> byRelease = new HashMap<>();
+
+        Origins(List<TimelineEntry> entries) {
+            for (TimelineEntry each : entries)
+                if (each.number() > 0) byRelease.put(key(each.file(), each.number()), TimelineEntry.Origin.NONE);
+        }
 
         void rollout(RolloutRecord rollout) {
             for (FileMove each : rollout.plan().files())
@@ -314,8 +316,7 @@ public final class TimelineService {
         }
 
         private void put(Coordinate file, long release, UnaryOperator<TimelineEntry.Origin> more) {
-            byRelease.merge(
-                    key(file, release), more.apply(TimelineEntry.Origin.NONE), (known, none) -> more.apply(known));
+            byRelease.computeIfPresent(key(file, release), (same, known) -> more.apply(known));
         }
 
         TimelineEntry named(TimelineEntry each) {
@@ -327,7 +328,7 @@ public final class TimelineService {
                     each.text(),
                     each.number(),
                     each.keys(),
-                    byRelease.getOrDefault(key(each.file(), each.number()), TimelineEntry.Origin.NONE),
+                    byRelease.getOrDefault(key(each.file(), each.number()), each.by()),
                     each.outcome());
         }
     }

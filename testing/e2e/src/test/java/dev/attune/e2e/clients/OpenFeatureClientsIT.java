@@ -72,7 +72,7 @@ final class OpenFeatureClientsIT {
         try (ServerCluster node = ServerCluster.prepare(1, directory)) {
             node.servers().get(0).add("--facade", "openfeature=127.0.0.1:" + port);
             node.start();
-            List<ClientProgram> flagd = List.of(start("sync", port, ""), start("rpc", port, ""));
+            List<ClientProgram> flagd = List.of(start("sync", port, node.token()), start("rpc", port, node.token()));
             ClientProgram known = start("ofrep", port, node.token());
             ClientProgram stranger = start("ofrep", port, "guessed");
 

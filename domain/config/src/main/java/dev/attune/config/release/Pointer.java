@@ -125,6 +125,13 @@ public record Pointer(
         return out.toBytes();
     }
 
+    /** Returns the stored size of the canary rules and the rollout lock, which can list thousands of instances. */
+    public int measureRules() {
+        Encoder out = GrayCodec.write(new Encoder(16), gray);
+        if (hold != null) hold.write(out);
+        return out.toBytes().size();
+    }
+
     /** Reads what {@link #encode} wrote under this key. */
     public static Pointer decode(KeyValue stored) {
         Decoder in = new Decoder(stored.value());

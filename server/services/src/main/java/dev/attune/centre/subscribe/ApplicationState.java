@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * history. One thread.
  */
 final class ApplicationState {
-    // The entry of a file, its maps and its cache slot.
-    private static final int ENTRY_BYTES = 500;
-    private static final int POINTER_WEIGHT = 4;
+    // The entry of a file, its pointer, its maps and its cache slot.
+    private static final int ENTRY_BYTES = 700;
+    private static final int RULES_WEIGHT = 4;
 
     private final String application;
     /** By application and file name, then cluster. */
@@ -71,9 +71,7 @@ final class ApplicationState {
         long estimateBytes() {
             return ENTRY_BYTES
                     + 2L * file.toString().length()
-                    + (pointer == null
-                            ? 0
-                            : (long) POINTER_WEIGHT * pointer.encode().size());
+                    + (pointer == null ? 0 : (long) RULES_WEIGHT * pointer.measureRules());
         }
 
         /** Whether somebody may not get the file from here, because a rollout makes or deletes it. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +94,7 @@ final class RolloutIT {
         // PRE_COMMIT, held open by instances that have voted and cannot write.
         fleets.get(0).tell("hold prepare");
         long second = started(2);
-        until(() -> state(second, "ACCEPTED") >= (FLEETS - 1) * EACH);
+        awaitVotesOfOtherFleets(second);
         fleets.get(3).pause();
         fleets.get(0).tell("go");
         until(() -> phase(second).equals("PRE_COMMIT"));
@@ -113,7 +114,7 @@ final class RolloutIT {
         fleets.get(0).tell("hold prepare");
         fleets.get(0).tell("veto");
         long fourth = started(4);
-        until(() -> state(fourth, "ACCEPTED") >= (FLEETS - 1) * EACH);
+        awaitVotesOfOtherFleets(fourth);
         fleets.get(3).pause();
         fleets.get(0).tell("go");
         until(() -> phase(fourth).equals("ABORTING"));
@@ -139,7 +140,7 @@ final class RolloutIT {
     void processKilledPrepared_abortsAndNobodyHasUsedTheValue() throws Exception {
         fleets.get(0).tell("hold prepare");
         long number = call("POST", ROLLOUTS, body(1, "", 8)).path("number").asLong();
-        until(() -> state(number, "ACCEPTED") >= (FLEETS - 1) * EACH);
+        awaitVotesOfOtherFleets(number);
         fleets.get(2).pause();
         fleets.get(0).tell("go");
         until(() -> phase(number).equals("PRE_COMMIT"));
@@ -264,6 +265,16 @@ final class RolloutIT {
         String all = "{" + value + "=" + EACH + "}";
         for (FleetProcess each : fleets) until(() -> each.tell("values").equals(all));
         cluster.awaitReady();
+    }
+
+    /** Most instances of the first fleet vote too, so a total does not show that another fleet may be paused. */
+    private void awaitVotesOfOtherFleets(long number) {
+        List<String> ids =
+                IntStream.range(EACH, FLEETS * EACH).mapToObj(i -> "i" + i).toList();
+        until(() -> call("GET", ROLLOUTS + "/" + number + "/instances?state=ACCEPTED", "")
+                .path("instances")
+                .findValuesAsText("id")
+                .containsAll(ids));
     }
 
     private void killLeader() throws Exception {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class AdaptIT {
+    // The first failed requests exceed the limit. With a higher one, the comparison with earlier data could fail first.
     private static final String POLICY =
             """
             kind: TuningPolicy
@@ -36,7 +37,7 @@ final class AdaptIT {
               envelope: [32, 1024]
               steps: {when: 'avg(busy, 2s) > 0.9', for: 0s, set: 192}
               guards:
-                - {name: failures, counts: ['failed_total{}', 'requests_total{}'], limit: 0.2, critical: true}
+                - {name: failures, counts: ['failed_total{}', 'requests_total{}'], limit: 0.001, critical: true}
               verify: 2m
               limits: {tick: 1s, perHour: 60, cooldown: 1s, stabilize: 0s}
             """;

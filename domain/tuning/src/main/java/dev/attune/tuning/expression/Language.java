@@ -26,7 +26,7 @@ import java.util.List;
 /**
  * Compiles expressions: CEL without loops, with functions over signals, where every number is a double, a selector stands
  * for itself ({@code rate(http_total{code="500"}, 1m) > 5}) and a duration is a number of seconds. Type-checked; an error
- * names its place. Safe to share between threads; expensive to make, so make one.
+ * names its place. Thread-safe.
  */
 public final class Language {
     private static final CelType SELECTOR = OpaqueType.create("selector");
@@ -47,6 +47,15 @@ public final class Language {
         runtime = CelRuntimeFactory.standardCelRuntimeBuilder()
                 .setOptions(OPTIONS)
                 .build();
+    }
+
+    /** Returns an instance that is created on first use, which takes most of a second. */
+    public static Language shared() {
+        return SharedInstance.LANGUAGE;
+    }
+
+    private static final class SharedInstance {
+        static final Language LANGUAGE = new Language();
     }
 
     /** What an expression must give. */

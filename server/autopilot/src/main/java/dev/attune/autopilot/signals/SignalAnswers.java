@@ -51,7 +51,6 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
     private final SignalNode node;
     private final LeaderSignalStore signals;
     private final Map<String, BiFunction<SignalScope, JsonNode, ObjectNode>> others = new ConcurrentHashMap<>();
-    private @Nullable Language language;
 
     SignalAnswers(SignalNode node) {
         this.node = node;
@@ -244,24 +243,15 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
 
     private Expression compile(String text) {
         try {
-            return language().compile(text, Language.Result.NUMBER);
+            return Language.shared().compile(text, Language.Result.NUMBER);
         } catch (ExpressionException notANumber) {
             try {
-                return language().compile(text, Language.Result.CONDITION);
+                return Language.shared().compile(text, Language.Result.CONDITION);
             } catch (ExpressionException neither) {
                 throw new AttuneException(
                         ErrorCode.INVALID_ARGUMENT, "expression: " + notANumber.getMessage(), notANumber);
             }
         }
-    }
-
-    private synchronized Language language() {
-        Language made = language;
-        if (made == null) {
-            made = new Language();
-            language = made;
-        }
-        return made;
     }
 
     private LogTemplateList templates(SignalScope scope, String level) {

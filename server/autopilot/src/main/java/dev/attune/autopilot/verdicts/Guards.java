@@ -8,11 +8,10 @@ import dev.attune.tuning.policy.PolicyReader;
 import dev.attune.tuning.signal.Selector;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the guards of rollouts. Safe to share between threads. */
 public final class Guards {
-    private @Nullable Language language;
+
     // A rollout reads the same text for each of its applications, and each retains the selectors.
     private final SoftCache<String, List<GuardSpec>> parsed = new SoftCache<>(8);
 
@@ -21,16 +20,10 @@ public final class Guards {
 
         List<GuardSpec> guards = parsed.get(text);
         if (guards == null) {
-            guards = List.copyOf(new PolicyReader(language()).guards(text));
+            guards = List.copyOf(new PolicyReader(Language.shared()).guards(text));
             parsed.put(text, guards);
         }
         return guards;
-    }
-
-    /** Creating it takes a good part of a second, which a node that judges nothing need not spend. */
-    private synchronized Language language() {
-        if (language == null) language = new Language();
-        return language;
     }
 
     /** The series that they read. */

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Files whose names end in {@value #SUFFIX}: YAML with policies of the application that they lie in, for the files of the
@@ -38,9 +37,7 @@ public final class PolicyTexts {
     // How much slower compiling is than parsing a file of the same size.
     private static final long COMPILE_WEIGHT = 32;
 
-    private final Object lock = new Object();
     private final Steps steps;
-    private @Nullable Language language;
 
     /** Creates a reader for nodes with the default metric step. */
     public PolicyTexts() {
@@ -62,12 +59,12 @@ public final class PolicyTexts {
      * @throws AttuneException {@code INVALID_ARGUMENT} with the place of the first mistake
      */
     public List<Policy> read(Coordinate file, String text) {
-        return checkMetadata(file, new PolicyReader(language(), steps).read(text));
+        return checkMetadata(file, new PolicyReader(Language.shared(), steps).read(text));
     }
 
     /** Reads a released text; see {@link PolicyReader#readStored}. */
     List<Policy> readStored(Coordinate file, String text) {
-        return checkMetadata(file, new PolicyReader(language(), steps).readStored(text));
+        return checkMetadata(file, new PolicyReader(Language.shared(), steps).readStored(text));
     }
 
     private static List<Policy> checkMetadata(Coordinate file, List<Policy> policies) {
@@ -120,15 +117,6 @@ public final class PolicyTexts {
         String[] parts = key.toUtf8().substring(1 + SOURCES.length()).split("/", -1);
         if (parts.length != 4) throw new IllegalArgumentException("key: " + key + " (expected: a file of policies)");
         return new Coordinate(parts[0], parts[1], parts[2], Names.fromSegment(parts[3]));
-    }
-
-    /** Made when it is first needed, as that takes a while and most nodes have no policies. */
-    private Language language() {
-        synchronized (lock) {
-            Language made = language;
-            if (made == null) language = made = new Language();
-            return made;
-        }
     }
 
     private static AttuneException invalid(String message) {

@@ -23,6 +23,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -181,9 +182,21 @@ public final class SettingsService {
                             })
                             .thenCombine(nameIsTaken, (hasContent, taken) -> {
                                 ReleaseGate.admitSettings(snapshot, wanted, hasContent, taken, audit.millis());
-                                return snapshot.unchanged();
+                                List<Compare> compares = new ArrayList<>(snapshot.unchanged());
+                                if (needsApproval && !hasContent) compares.add(noChangeModifiedSince(snapshot));
+                                return compares;
                             });
                 });
+    }
+
+    /** Keeps a change from being submitted, and then reviewed, between the check and the write. */
+    private static Compare noChangeModifiedSince(FileSnapshot snapshot) {
+        return new Compare(
+                Change.all(snapshot.file().environment()),
+                Compare.Target.MOD_REVISION,
+                Compare.Relation.LESS,
+                snapshot.revision() + 1,
+                Bytes.EMPTY);
     }
 
     /** Completes with whether a submitted change has the file in any overlay. The change may have been released just now. */

@@ -5,20 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Principal;
 import dev.attune.centre.auth.Callers;
-import dev.attune.centre.keyspace.Keyspace;
-import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.keyspace.RacingKeyspace;
 import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
-import dev.attune.store.CommandResult;
-import dev.attune.store.WatchSink;
-import dev.attune.store.WatchSpec;
 import java.time.Clock;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +54,7 @@ final class ImportSchemaCheckerTest {
     @ValueSource(strings = {"default", "east"})
     void releaseThatTheCheckDidNotSee_causesAnotherCheck(String cluster) {
         FileService overtaken = new FileService(new FileWrites(
-                runBeforeWrites(() -> put(files, cluster, "own.properties", IMPORT)), Clock.systemUTC()));
+                new RacingKeyspace(keyspace, () -> put(files, cluster, "own.properties", IMPORT)), Clock.systemUTC()));
 
         assertThatThrownBy(() -> put(overtaken, "default", "base.properties", "max=99"))
                 .hasMessageContainingAll(VIOLATION, cluster);
@@ -81,32 +76,12 @@ final class ImportSchemaCheckerTest {
         for (int i = 0; i < 100; i++) put(files, "c" + i, "other.properties", "a=1");
 
         put(
-                new FileService(new FileWrites(runBeforeWrites(() -> {}), Clock.systemUTC())),
+                new FileService(new FileWrites(new RacingKeyspace(keyspace, () -> {}, reads), Clock.systemUTC())),
                 "default",
                 "base.properties",
                 "max=3");
 
         assertThat(reads).hasValueLessThan(100);
-    }
-
-    private Keyspace runBeforeWrites(Runnable other) {
-        return new Keyspace() {
-            @Override
-            public CompletableFuture<CommandResult> write(Command command) {
-                return CompletableFuture.runAsync(other).thenCompose(done -> keyspace.write(command));
-            }
-
-            @Override
-            public CompletableFuture<CommandResult> read(Operation operation, ReadLevel level) {
-                reads.incrementAndGet();
-                return keyspace.read(operation, level);
-            }
-
-            @Override
-            public Keyspace.Watch watch(WatchSpec spec, WatchSink sink) {
-                return keyspace.watch(spec, sink);
-            }
-        };
     }
 
     private void deleteOverlay(String name) {

@@ -1,6 +1,7 @@
 package dev.attune.http;
 
 import dev.attune.http.memory.CountChecks;
+import dev.attune.http.memory.ImmediateRefusalException;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
@@ -157,7 +158,7 @@ final class RequestRunner {
             return request.ageMillis() > RETRY_MILLIS
                     && Problems.unwrap(failure) instanceof AttuneException known
                     && known.code() == ErrorCode.OVERLOADED
-                    && !CountChecks.isRefusal(known);
+                    && !(known instanceof ImmediateRefusalException);
         }
 
         private void refuse() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.access.Permission;
+import dev.attune.harness.node.ServerCertificate;
 import dev.attune.http.RunningListener.Wire;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
@@ -11,6 +12,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Request bodies, their parsing, responses and event streams stay within their shares of the memory budget. */
 class RequestMemoryTest {
@@ -121,6 +125,19 @@ class RequestMemoryTest {
             assertThat(wire.head()).startsWith("HTTP/1.1 204");
         }
         awaitAllReleased();
+    }
+
+    @Test
+    void lateRefusalOfLongLivedState_isReturnedWithoutRetries() throws IOException {
+        try (Wire wire = running.connect()) {
+            wire.send(PUT + LARGE + "\n\n" + "x".repeat(LARGE));
+            await().until(() -> handling.size() == 1);
+            CompletableFuture.delayedExecutor(600, TimeUnit.MILLISECONDS).execute(() -> handling.get(0)
+                    .completeExceptionally(memory.rollouts().refusal()));
+
+            assertThat(wire.through("}")).startsWith("HTTP/1.1 429").contains("memory for rollouts");
+        }
+        assertThat(handling).hasSize(1);
     }
 
     @Test
@@ -262,6 +279,24 @@ class RequestMemoryTest {
             assertThat(second.rest()).startsWith("HTTP/1.1 429").contains("memory for connections");
         }
         await().until(() -> memory.connections().used() == 0);
+    }
+
+    @Test
+    void tlsConnection_countsItsBuffers(@TempDir Path directory) throws Exception {
+        try (RunningListener secure = new RunningListener()) {
+            MemoryShare connections = secure.streams.memory().connections();
+            AtomicLong used = new AtomicLong();
+            secure.table.add(Route.get("/open", Permission.PUBLIC, "open", request -> {
+                used.set(connections.used());
+                return Reply.empty(204).now();
+            }));
+            ServerCertificate certificate = ServerCertificate.issue(directory, "api", "dns:localhost");
+            secure.listenWithTls(HttpOptions.loopback(0), certificate);
+
+            secure.getWithTls("/open", certificate);
+
+            assertThat(used).hasValue(22 << 10);
+        }
     }
 
     @Test

@@ -1,8 +1,6 @@
 package dev.attune.http.memory;
 
-import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.model.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -45,7 +43,7 @@ public final class CountChecks {
     public static CompletableFuture<Void> run(Runnable check) {
         CompletableFuture<Boolean> started = new CompletableFuture<>();
         CompletableFuture<Void> counted = started.thenAccept(inTime -> {
-                    if (!inTime) throw new AttuneException(ErrorCode.OVERLOADED, BUSY);
+                    if (!inTime) throw new ImmediateRefusalException(BUSY);
                     try {
                         check.run();
                     } finally {
@@ -59,14 +57,8 @@ public final class CountChecks {
         });
         CompletableFuture.delayedExecutor(COUNT_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> {
-                    if (LargeWork.hasWaitingWork())
-                        counted.completeExceptionally(new AttuneException(ErrorCode.OVERLOADED, BUSY));
+                    if (LargeWork.hasWaitingWork()) counted.completeExceptionally(new ImmediateRefusalException(BUSY));
                 });
         return counted;
-    }
-
-    /** Returns whether {@link #run} has given up on a check. */
-    public static boolean isRefusal(AttuneException failure) {
-        return BUSY.equals(failure.getMessage());
     }
 }

@@ -86,18 +86,20 @@ public final class MemoryBudget {
     }
 
     private static MemoryShare share(String name, LongSupplier bytes, LongSupplier rest, int percent) {
-        return new MemoryShare(name, () -> rest.getAsLong() / 100 * percent, () -> bytes.getAsLong() / 100 * percent);
+        return new MemoryShare(
+                name, () -> rest.getAsLong() / 100 * percent, () -> bytes.getAsLong() / 100 * percent, false);
     }
 
     /** Adds a share for long-lived state. It stops growing at its own percentage, or when all such shares together reach the total. */
     private static MemoryShare addLasting(
             List<MemoryShare> lasting, String name, LongSupplier bytes, int percent, int totalPercent) {
         int own = lasting.size();
-        lasting.add(new MemoryShare(name, () -> {
+        LongSupplier limit = () -> {
             long onePercent = bytes.getAsLong() / 100;
             long others = sumUsed(lasting) - lasting.get(own).used();
             return Math.max(onePercent, Math.min(onePercent * percent, onePercent * totalPercent - others));
-        }));
+        };
+        lasting.add(new MemoryShare(name, limit, limit, true));
         return lasting.get(own);
     }
 

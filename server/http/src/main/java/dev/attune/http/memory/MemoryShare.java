@@ -29,6 +29,7 @@ public final class MemoryShare {
     private final String name;
     private final LongSupplier limit;
     private final LongSupplier idleLimit;
+    private final boolean longLived;
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong late = new AtomicLong();
     private final Map<Runnable, Long> waiters = new LinkedHashMap<>();
@@ -43,10 +44,12 @@ public final class MemoryShare {
     private long encoding;
 
     public MemoryShare(String name, LongSupplier limit) {
-        this(name, limit, limit);
+        this(name, limit, limit, false);
     }
 
-    MemoryShare(String name, LongSupplier limit, LongSupplier idleLimit) {
+    /** @param longLived whether the share holds state that outlasts requests, so that a short wait frees nothing */
+    MemoryShare(String name, LongSupplier limit, LongSupplier idleLimit, boolean longLived) {
+        this.longLived = longLived;
         this.idleLimit = idleLimit;
         this.name = name;
         this.limit = limit;
@@ -126,10 +129,9 @@ public final class MemoryShare {
     /** Counts a refusal and returns the exception that names this limit. */
     public AttuneException refusal() {
         countRefusal();
-        return new AttuneException(
-                ErrorCode.OVERLOADED,
-                "This node's memory for " + name + " is in use (limit: " + limit()
-                        + " bytes, derived from ATTUNE_HEAP).");
+        String message = "This node's memory for " + name + " is in use (limit: " + limit()
+                + " bytes, derived from ATTUNE_HEAP).";
+        return longLived ? new ImmediateRefusalException(message) : new AttuneException(ErrorCode.OVERLOADED, message);
     }
 
     public synchronized boolean hasRoom(long bytes) {

@@ -1847,6 +1847,8 @@ export interface components {
         };
         RolloutList: {
             rollouts: components["schemas"]["RolloutInfo"][];
+            /** @description Whether older rollouts were omitted. */
+            truncated: boolean;
         };
         RolloutResponse: {
             /** @description The number of instances in each state. Absent when a rollout is started without wait. */

@@ -39,8 +39,9 @@ public final class RolloutIndexCache {
     }
 
     /** Completes with the rollouts of an environment, newest first. */
-    public CompletableFuture<List<RolloutRecord>> list(KeyspaceClient reads, String environment, ReadLevel level) {
-        return read(reads, environment, level).thenApply(all -> List.copyOf(all.records));
+    public CompletableFuture<RolloutHistory> list(KeyspaceClient reads, String environment, ReadLevel level) {
+        return read(reads, environment, level)
+                .thenApply(all -> new RolloutHistory(List.copyOf(all.records), all.isFull()));
     }
 
     private CompletableFuture<DecodedRollouts> read(KeyspaceClient reads, String environment, ReadLevel level) {
@@ -66,13 +67,17 @@ public final class RolloutIndexCache {
         private int endedFiles;
         private long endedBytes;
 
+        boolean isFull() {
+            return endedFiles > ENDED_FILES_MAX || endedBytes > ENDED_BYTES_MAX;
+        }
+
         void add(KeyValue stored) {
             RolloutRecord record = RolloutRecordCodec.decodeRecord(stored.value());
             if (record.phase().isEnd()) {
                 endedFiles += record.plan().files().size();
                 for (FileMove each : record.plan().files())
                     endedBytes += FILE_BYTES + each.file().toString().length();
-                if (endedFiles > ENDED_FILES_MAX || endedBytes > ENDED_BYTES_MAX) return;
+                if (isFull()) return;
             }
             records.add(record);
             for (FileMove move : record.plan().files())

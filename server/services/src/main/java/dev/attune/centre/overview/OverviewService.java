@@ -91,7 +91,7 @@ public final class OverviewService {
                         name,
                         applications.join().names(),
                         rules.join().approvals(),
-                        rollouts.join(),
+                        rollouts.join().records(),
                         changes.join().changes(),
                         policies.join(),
                         rejections.join()));

@@ -4,6 +4,7 @@ import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.files.ContentFeatures;
 import dev.attune.centre.files.FileBatch;
+import dev.attune.centre.files.RolloutHistory;
 import dev.attune.centre.files.RolloutIndexCache;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -357,7 +358,7 @@ public final class RolloutOperations {
     }
 
     /** The rollouts of an environment, newest first. */
-    public CompletableFuture<List<RolloutRecord>> list(String environment) {
+    public CompletableFuture<RolloutHistory> list(String environment) {
         return history.list(reads, environment, ReadLevel.LINEARIZABLE);
     }
 

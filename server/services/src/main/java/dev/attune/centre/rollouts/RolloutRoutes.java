@@ -129,7 +129,9 @@ public final class RolloutRoutes implements Routes {
         return rollouts.list(request.principal(), environment(request))
                 .thenApply(all -> Reply.json(
                         200,
-                        new RolloutList(RolloutJson.toInfos(all.stream().limit(limit), request.responseMemory()))));
+                        new RolloutList(
+                                RolloutJson.toInfos(all.records().stream().limit(limit), request.responseMemory()),
+                                all.truncated() || all.records().size() > limit)));
     }
 
     private CompletableFuture<Reply> get(Request request) {

@@ -5,6 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.files.FileWrites;
+import dev.attune.centre.files.RolloutHistory;
 import dev.attune.centre.files.TunedKey;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.instance.FleetView;
@@ -130,12 +131,15 @@ public final class RolloutService {
     }
 
     /** The rollouts of an environment that the caller may see, newest first. */
-    public CompletableFuture<List<RolloutRecord>> list(Principal caller, String environment) {
+    public CompletableFuture<RolloutHistory> list(Principal caller, String environment) {
         caller.require(List.of(Verb.READ), environment, "", "");
-        return rollouts.list(environment).thenApply(all -> all.stream()
-                .filter(record -> record.plan().files().stream()
-                        .allMatch(each -> caller.rights().allows(Verb.READ, each.file())))
-                .toList());
+        return rollouts.list(environment)
+                .thenApply(all -> new RolloutHistory(
+                        all.records().stream()
+                                .filter(record -> record.plan().files().stream()
+                                        .allMatch(each -> caller.rights().allows(Verb.READ, each.file())))
+                                .toList(),
+                        all.truncated()));
     }
 
     /** One rollout. Fails with {@code NOT_FOUND}. */

@@ -7,6 +7,7 @@ import dev.attune.centre.files.FileListing;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileView;
 import dev.attune.centre.files.ReleasePage;
+import dev.attune.centre.files.RolloutHistory;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.rollouts.RolloutService;
 import dev.attune.centre.secrets.Secrets;
@@ -108,7 +109,7 @@ public final class TimelineService {
     private CompletableFuture<Page> completePage(
             Principal caller, String environment, String application, TimelinePageBuilder builder) {
         var decided = decisions.newest(caller, environment, application);
-        var moved = rollouts.list(caller, environment);
+        var moved = rollouts.list(caller, environment).thenApply(RolloutHistory::records);
         var changed = changes.list(caller, environment);
         return CompletableFuture.allOf(decided, moved, changed).thenApply(done -> {
             unmade(decided.join()).forEach(builder::add);

@@ -100,11 +100,12 @@ final class RolloutRetentionTest {
                         .join();
             }
 
-            assertThat(new RolloutIndexCache()
-                            .list(new KeyspaceClient(store), "prod", ReadLevel.STALE)
-                            .join())
-                    .extracting(RolloutRecord::number)
-                    .containsExactly(7L, 6L, 5L, 4L, 3L, 1L);
+            var history = new RolloutIndexCache()
+                    .list(new KeyspaceClient(store), "prod", ReadLevel.STALE)
+                    .join();
+
+            assertThat(history.truncated()).isTrue();
+            assertThat(history.records()).extracting(RolloutRecord::number).containsExactly(7L, 6L, 5L, 4L, 3L, 1L);
         }
     }
 }

@@ -86,6 +86,10 @@ public final class RolloutCommands {
                             each.author(),
                             TimeFormatter.show(each.created()),
                             each.progress().reason());
+                if (all.truncated())
+                    context.terminal()
+                            .err()
+                            .println("Older rollouts are not listed. Use attune rollout show with their numbers.");
                 return context.show(table);
             });
             return 0;

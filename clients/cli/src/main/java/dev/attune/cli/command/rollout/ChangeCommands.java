@@ -356,7 +356,7 @@ public final class ChangeCommands {
             mixinStandardHelpOptions = true,
             description = {
                 "Release an approved change request. All files are released at once, unless the author requested a rollout.",
-                "With --strategy or --wait, the files are released through a rollout. With --wait, the"
+                "Passing --strategy or --wait also starts a rollout. With --wait, the"
                         + " command exits with 0 if the rollout succeeded, 8 if it was aborted and 9 if it was"
                         + " rolled back."
             })

@@ -6,6 +6,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -29,6 +30,10 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     private static final int CONNECTION_BYTES = 12 << 10;
     private static final int REQUEST_BYTES = 2 << 10;
     private static final int TLS_BYTES = 5 << 10;
+    private static final int WEB_SOCKET_BYTES = 7 << 10;
+    private static final short STATUS_TRY_LATER = 1013;
+    // A refused socket is not counted, so it cannot wait long for the client to confirm the close.
+    private static final long CLOSE_MILLIS = 100;
     private static final int HTTP2_STREAM_BYTES = 5 << 10;
     // Part of the cost of the connection, so that other clients' streams cannot block an ordinary request.
     private static final int INCLUDED_BYTES = 8 << 10;
@@ -41,12 +46,12 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     // With HTTP/1, each request replaces the previous one.
     private final Map<Integer, Long> bytesByStream = new HashMap<>();
     private long requestBytes;
-    private final int tlsBytes;
+    private int protocolBytes;
     // 0 unless the connection uses HTTP/2.
     private int streamBytes;
 
     private ConnectionMeter(MemoryBudget memory, boolean tls) {
-        tlsBytes = tls ? TLS_BYTES : 0;
+        protocolBytes = tls ? TLS_BYTES : 0;
         connection = memory.connections().reservation();
         requests = memory.subscriptions().reservation();
     }
@@ -82,10 +87,21 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
         }
     }
 
-    /** Counts a WebSocket, or fails with {@code OVERLOADED}. */
-    static void admit(ServerWebSocket socket, MultiMap headers, MemoryBudget memory) {
-        find(((WebSocketInternal) socket).channelHandlerContext().channel(), memory)
-                .count(ONLY_STREAM, socket.uri(), headers);
+    /** Counts a WebSocket, or closes it with the reason and returns false. */
+    static boolean admit(ServerWebSocket socket, MultiMap headers, MemoryBudget memory) {
+        Channel channel = ((WebSocketInternal) socket).channelHandlerContext().channel();
+        ConnectionMeter meter = find(channel, memory);
+        meter.protocolBytes += WEB_SOCKET_BYTES;
+        try {
+            meter.count(ONLY_STREAM, socket.uri(), headers);
+            return true;
+        } catch (AttuneException e) {
+            socket.close(STATUS_TRY_LATER, e.getMessage());
+            // From the head of the pipeline, because its handlers would wait for the client.
+            ChannelHandlerContext first = channel.pipeline().firstContext();
+            if (first != null) channel.eventLoop().schedule(() -> first.close(), CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+            return false;
+        }
     }
 
     private static ConnectionMeter find(Channel channel, MemoryBudget memory) {
@@ -101,7 +117,7 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     }
 
     private void count(int stream, @Nullable String uri, MultiMap headers) {
-        connection.require((long) CONNECTION_BYTES + tlsBytes + streamBytes);
+        connection.require((long) CONNECTION_BYTES + protocolBytes + streamBytes);
         long bytes = (long) REQUEST_BYTES + streamBytes;
         if (uri != null)
             bytes += HeapSizes.estimate(uri)

@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
-    private static final short STATUS_TRY_LATER = 1013;
 
     private final Vertx vertx;
     private final RouteTable table;
@@ -273,12 +272,7 @@ public final class HttpListener implements AutoCloseable {
         principal.require(mount.permission());
         MultiMap headers = handshake.headers();
         handshake.accept().onSuccess(socket -> {
-            try {
-                ConnectionMeter.admit(socket, headers, streams.memory());
-            } catch (AttuneException e) {
-                socket.close(STATUS_TRY_LATER, e.getMessage());
-                return;
-            }
+            if (!ConnectionMeter.admit(socket, headers, streams.memory())) return;
             Runnable forget = streams.add(principal, () -> socket.close((short) 1008, "closed"));
             socket.closeHandler(gone -> forget.run());
             mount.handler().opened(socket, principal);

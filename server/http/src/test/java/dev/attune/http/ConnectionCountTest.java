@@ -85,6 +85,22 @@ final class ConnectionCountTest {
     }
 
     @Test
+    void webSocketAboveTheMemoryShare_isClosedAlthoughTheClientDoesNotConfirm() throws Exception {
+        running.budgetBytes.set(50_000);
+        running.listen(HttpOptions.loopback(0));
+        String request = UPGRADE + PROTOCOL + "Authorization: Bearer reader\n\n";
+        try (RunningListener.Wire first = running.connect();
+                RunningListener.Wire second = running.connect()) {
+            first.send(request);
+            await().until(() -> running.streams.memory().connections().used() == 19 << 10);
+
+            second.send(request);
+
+            assertThat(second.rest()).contains("memory for connections");
+        }
+    }
+
+    @Test
     void webSocketsThatAreReset_giveTheirPlaceBack() throws Exception {
         running.listen(HttpOptions.loopback(0).withConnectionsMax(PLACES));
 

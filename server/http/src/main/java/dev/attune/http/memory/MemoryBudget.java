@@ -48,7 +48,7 @@ public final class MemoryBudget {
     public MemoryBudget(LongSupplier bytes) {
         List<MemoryShare> lasting = new ArrayList<>();
         // The higher total lets an operator connect and roll out when the others are full.
-        connections = addLasting(lasting, "connections", bytes, 40, LASTING_PERCENT + 5);
+        connections = addLasting(lasting, "connections", bytes, 55, LASTING_PERCENT + 5);
         subscriptions = addLasting(lasting, "subscriptions", bytes, 30, LASTING_PERCENT);
         instances = addLasting(lasting, "instances", bytes, 12, LASTING_PERCENT);
         catalog = addLasting(lasting, "catalog", bytes, 35, LASTING_PERCENT);

@@ -182,7 +182,8 @@ public final class ReplicatedKeyspace implements Keyspace {
                 replica.requireLeader();
                 CompletableFuture<Void> passed = barrier.pass();
                 // One key is read sooner than a thread is woken; more must not hold up the others of its batch.
-                boolean quick = ReadAdmission.isPointRead(operation) && (inline || !passed.isDone());
+                boolean quick = ReadAdmission.isPointRead(operation)
+                        && (!passed.isDone() || (inline && !StackDepthGuard.isDeep()));
                 return passed.thenApplyAsync(done -> read.get(), quick ? Runnable::run : readers);
             }
             if (level.minRevision() > host.revision()) {
@@ -191,7 +192,9 @@ public final class ReplicatedKeyspace implements Keyspace {
                         .handle((done, failure) -> tooOld(failure, level.minRevision()))
                         .thenApplyAsync(done -> read.get(), readers);
             }
-            return CompletableFuture.completedFuture(read.get());
+            return StackDepthGuard.isDeep()
+                    ? CompletableFuture.supplyAsync(read, readers)
+                    : CompletableFuture.completedFuture(read.get());
         } catch (AttuneException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -9,7 +9,7 @@ import java.util.List;
  * What waits or is under way in one environment.
  *
  * @param approvals how many others must approve a change
- * @param rollouts newest first, also those that have ended
+ * @param rollouts the unfinished ones, newest first
  * @param changes that wait for approval or release
  * @param policies that wait for an answer, as the API shows them
  */

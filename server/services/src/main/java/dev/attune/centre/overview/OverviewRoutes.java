@@ -14,14 +14,12 @@ import dev.attune.http.Routes;
 import dev.attune.http.memory.Reservation;
 import dev.attune.rollout.record.RolloutRecord;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
 /** What waits for people, over HTTP. */
 public final class OverviewRoutes implements Routes {
-    private static final int LATEST = 8;
 
     private final OverviewService attention;
 
@@ -62,21 +60,15 @@ public final class OverviewRoutes implements Routes {
                 rejections.add(new OverviewResponse.RejectedRelease(
                         each.name(), one.application(), one.file(), one.release(), one.instances(), one.reason()));
         }
-        var active = rollouts.stream().filter(each -> !each.phase().isEnd());
-        var latest = rollouts.stream()
-                .filter(each -> each.phase().isEnd())
-                .sorted(Comparator.comparingLong(
-                                (RolloutRecord each) -> each.times().createdMillis())
-                        .reversed())
-                .limit(LATEST);
+
         String health = seen.cluster().name().toLowerCase(Locale.ROOT).replace('_', '-');
         return new OverviewResponse(
                 health,
                 environments,
-                RolloutJson.toInfos(active, held),
+                RolloutJson.toInfos(rollouts.stream(), held),
                 changes,
                 policies,
                 rejections,
-                RolloutJson.toInfos(latest, held));
+                RolloutJson.toInfos(seen.latest().stream(), held));
     }
 }

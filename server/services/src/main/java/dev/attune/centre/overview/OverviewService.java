@@ -15,6 +15,7 @@ import dev.attune.config.change.ChangeState;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.record.RolloutRecord;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 public final class OverviewService {
     private static final Set<ChangeState> OPEN = EnumSet.of(ChangeState.REVIEW, ChangeState.APPROVED);
     private static final int CHANGES_MAX = 100;
+    private static final int CONCURRENT_ENVIRONMENTS = 2;
     /** Instances that are looked at for why they rejected a release. */
     private static final int REASONS_MAX = 20;
 
@@ -58,18 +60,24 @@ public final class OverviewService {
         NO_LEADER
     }
 
-    /** What waits, environment by environment. */
-    public record Seen(Health cluster, List<InEnvironment> environments) {}
+    /** What waits in each environment, and the newest rollouts that have ended. */
+    public record Seen(Health cluster, List<InEnvironment> environments, List<RolloutRecord> latest) {}
 
     /** What this node knows of the cluster, and what waits in each environment. */
     public CompletableFuture<Seen> of(Principal caller) {
         caller.require(Permission.KNOWN);
         return sources.files.environments(caller, ReadLevel.LINEARIZABLE).thenCompose(found -> {
-            List<CompletableFuture<InEnvironment>> all =
-                    found.names().stream().map(name -> in(caller, name)).toList();
+            LatestRollouts latest = new LatestRollouts();
+            List<CompletableFuture<InEnvironment>> all = new ArrayList<>();
+            for (String name : found.names())
+                all.add(
+                        all.size() < CONCURRENT_ENVIRONMENTS
+                                ? in(caller, name, latest)
+                                : all.get(all.size() - CONCURRENT_ENVIRONMENTS)
+                                        .thenCompose(earlier -> in(caller, name, latest)));
             return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                     .thenApply(done -> new Seen(
-                            health(), all.stream().map(CompletableFuture::join).toList()));
+                            health(), all.stream().map(CompletableFuture::join).toList(), latest.toList()));
         });
     }
 
@@ -79,11 +87,16 @@ public final class OverviewService {
         return now.alarms().isEmpty() ? Health.HEALTHY : Health.ALARMS;
     }
 
-    private CompletableFuture<InEnvironment> in(Principal caller, String name) {
+    private CompletableFuture<InEnvironment> in(Principal caller, String name, LatestRollouts latest) {
         var applications = sources.files.applications(caller, name, ReadLevel.LINEARIZABLE);
         var rules = sources.settings.environment(caller, name);
         var changes = sources.changes.list(caller, name, new ChangeService.Wish(OPEN, "", CHANGES_MAX));
-        var rollouts = sources.rollouts.list(caller, name);
+        var rollouts = sources.rollouts.list(caller, name).thenApply(history -> {
+            latest.addEnded(history.records());
+            return history.records().stream()
+                    .filter(each -> !each.phase().isEnd())
+                    .toList();
+        });
         var policies = sources.proposals.waiting(caller, name);
         var rejections = rejections(caller, name);
         return CompletableFuture.allOf(applications, rules, changes, rollouts, policies, rejections)
@@ -91,7 +104,7 @@ public final class OverviewService {
                         name,
                         applications.join().names(),
                         rules.join().approvals(),
-                        rollouts.join().records(),
+                        rollouts.join(),
                         changes.join().changes(),
                         policies.join(),
                         rejections.join()));

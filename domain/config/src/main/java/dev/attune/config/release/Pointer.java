@@ -1,6 +1,8 @@
 package dev.attune.config.release;
 
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.wire.Decoder;
@@ -60,8 +62,7 @@ public record Pointer(
 
     public Pointer {
         gray = List.copyOf(gray);
-        if (gray.size() > GRAY_MAX)
-            throw new IllegalArgumentException("gray rules: " + gray.size() + " (expected: <= " + GRAY_MAX + ")");
+        if (gray.size() > GRAY_MAX) throw new IllegalArgumentException(describeExcess(gray));
         if (latest < 1) throw new IllegalArgumentException("latest: " + latest + " (expected: >= 1)");
         if (stable < 0 || stable > latest)
             throw new IllegalArgumentException("stable: " + stable + " (expected: 0.." + latest + ")");
@@ -78,7 +79,12 @@ public record Pointer(
 
     /** This pointer moved by {@code draft}. */
     Pointer with(long newStable, long newLatest, String newSha256, List<GrayRule> rules, Draft draft) {
+        if (rules.size() > GRAY_MAX) throw new AttuneException(ErrorCode.TOO_LARGE, describeExcess(rules));
         return new Pointer(newStable, newLatest, newSha256, draft.author(), draft.timeMillis(), 0, rules);
+    }
+
+    private static String describeExcess(List<GrayRule> rules) {
+        return "gray rules: " + rules.size() + " (expected: <= " + GRAY_MAX + ")";
     }
 
     /**

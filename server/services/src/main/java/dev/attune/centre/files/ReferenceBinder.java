@@ -17,7 +17,6 @@ import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.PackedKeys;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -38,8 +37,6 @@ import java.util.function.Supplier;
  * fail when one of them moves before the release is written.
  */
 final class ReferenceBinder {
-    // Two strings and a map entry.
-    private static final long KEY_BYTES = 128;
 
     private final KeyspaceClient reads;
 
@@ -160,8 +157,7 @@ final class ReferenceBinder {
     private static Layer measure(Supplier<Layer> create) {
         return ParseMeter.measure(() -> {
             Layer layer = create.get();
-            ParseMeter.countWhileReachable(
-                    layer, KEY_BYTES * layer.keys().size() + PackedKeys.countCharacters(layer.keys()));
+            ParseMeter.countWhileReachable(layer, LayerMeter.estimateBytes(layer));
             return layer;
         });
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -49,12 +50,11 @@ final class Drafts {
 
     /** What a caller would release. */
     CompletableFuture<Draft> of(Principal caller, Coordinate file) {
-        return changes.list(caller, file.environment()).thenCompose(all -> {
-            Optional<Change> open = all.stream()
-                    .filter(each -> each.state() == ChangeState.DRAFT
-                            && each.author().equals(caller.name())
-                            && each.message().equals(message(file)))
-                    .findFirst();
+        Predicate<Change> draft = each -> each.state() == ChangeState.DRAFT
+                && each.author().equals(caller.name())
+                && each.message().equals(message(file));
+        return changes.find(caller, file.environment(), draft).thenCompose(all -> {
+            Optional<Change> open = all.stream().findFirst();
             if (open.isEmpty()) return released(caller, file);
             Change change = open.get();
             return changes.texts(caller, file.environment(), change.id())
@@ -103,13 +103,11 @@ final class Drafts {
     private CompletableFuture<Optional<Change>> findAttempt(
             Principal caller, Coordinate file, long base, String message) {
         ChangeEdit edit = new ChangeEdit(file.application(), file.cluster(), file.file(), false, base);
-        return changes.list(caller, file.environment()).thenApply(all -> {
-            List<Change> pending = all.stream()
-                    .filter(each -> UNRELEASED.contains(each.state())
-                            && each.dueMillis() == 0
-                            && each.author().equals(caller.name())
-                            && each.edits().equals(List.of(edit)))
-                    .toList();
+        Predicate<Change> same = each -> UNRELEASED.contains(each.state())
+                && each.dueMillis() == 0
+                && each.author().equals(caller.name())
+                && each.edits().equals(List.of(edit));
+        return changes.find(caller, file.environment(), same).thenApply(pending -> {
             Optional<Change> attempt = pending.stream()
                     .filter(each -> each.message().equals(message))
                     .findFirst();

@@ -24,6 +24,7 @@ final class ReadAdmission {
     // A page is this fraction of the largest read, so that two pages fit in the share as JSON.
     private static final int PAGE_DIVISOR = 4;
     private static final int MODEST_DIVISOR = 8;
+    private static final long LIST_BYTES_MIN = 8 << 20;
     // How long a refusal waits for the newest state, before the local state decides.
     private static final long CATCH_UP_MILLIS = 200;
 
@@ -38,14 +39,30 @@ final class ReadAdmission {
         this.memory = memory;
     }
 
-    /** Reads for a service, which limits the size of its reads itself. */
+    /** Reads for a service. A range without a limit fails with {@code TOO_LARGE} if its values could exhaust the heap. */
     CompletableFuture<CommandResult> read(Operation operation) {
-        if (!NodeThreads.servesSmallRequests()) return CompletableFuture.completedFuture(host.read(operation));
+        if (!NodeThreads.servesSmallRequests()) return CompletableFuture.completedFuture(readWhole(operation));
         ResultMeter size = ResultMeter.loadingUpTo(LargeWork.BYTES);
         CommandResult small = host.inspect(store -> store.read(operation, size));
         return size.exceeded()
-                ? CompletableFuture.supplyAsync(() -> host.read(operation), LargeWork::execute)
+                ? CompletableFuture.supplyAsync(() -> readWhole(operation), LargeWork::execute)
                 : CompletableFuture.completedFuture(small);
+    }
+
+    private CommandResult readWhole(Operation operation) {
+        boolean unbounded = operation instanceof Operation.Range range
+                && range.limit() == 0
+                && range.view() != Operation.View.KEYS_ONLY
+                && !isPointRead(range);
+        long limit = Math.max(LIST_BYTES_MIN, memory.readBytesMax());
+        if (unbounded
+                && host.inspect(store -> store.measure(operation, ResultMeter.upTo(limit)))
+                        .exceeded())
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The stored records of this list exceed " + limit
+                            + " bytes (derived from ATTUNE_HEAP). Delete some of them, or raise the heap size.");
+        return host.read(operation);
     }
 
     /** Completes when a barrier does, or when a refusal can wait no longer for it. */

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * What a node writes into the store before it serves: once per cluster, by whoever leads first, the cluster's identity
@@ -83,13 +84,14 @@ public final class ClusterBootstrap {
      * have been revoked.
      */
     public CompletableFuture<Void> ensureAdministrator() {
-        return read(KeyRange.prefix(TokenRecord.folder())).thenCompose(found -> {
-            long now = clock.millis();
-            boolean valid = found.keyValues().stream()
-                    .map(kv -> TokenRecord.of(kv.key(), kv.value()))
-                    .anyMatch(each -> each.isAdministratorToken() && !each.isExpired(now));
-            return valid ? CompletableFuture.completedFuture(null) : addAdministrator("bootstrap");
-        });
+        AtomicBoolean valid = new AtomicBoolean();
+        return new KeyspaceClient(keyspace)
+                .each(KeyRange.prefix(TokenRecord.folder()), Integer.MAX_VALUE, ReadLevel.LINEARIZABLE, stored -> {
+                    TokenRecord token = TokenRecord.of(stored.key(), stored.value());
+                    if (token.isAdministratorToken() && !token.isExpired(clock.millis())) valid.set(true);
+                })
+                .thenCompose(
+                        done -> valid.get() ? CompletableFuture.completedFuture(null) : addAdministrator("bootstrap"));
     }
 
     /**

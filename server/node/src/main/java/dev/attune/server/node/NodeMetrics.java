@@ -15,6 +15,7 @@ import dev.attune.http.metrics.Histogram;
 import dev.attune.http.metrics.MetricsText;
 import dev.attune.http.metrics.RequestMetrics;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.server.api.HealthRoutes;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** What a node measures. Reads the disk, so it is not for an event loop. */
 record NodeMetrics(
@@ -158,14 +160,18 @@ record NodeMetrics(
     }
 
     private OptionalLong nextTokenEnd(long nowMillis) {
-        var all = (OperationResult.Range)
-                KeyspaceClient.present(core.host().read(Operation.Range.of(KeyRange.prefix(TokenRecord.folder()))));
-        return all.keyValues().stream()
+        // One at a time, because a token can have many grants.
+        return read(Operation.Range.of(KeyRange.prefix(TokenRecord.folder())).withView(Operation.View.KEYS_ONLY))
+                .flatMap(each -> read(Operation.Range.of(KeyRange.key(each.key()))))
                 .map(each -> TokenRecord.of(each.key(), each.value()))
                 .filter(each ->
                         each.expiresMillis() - each.createdMillis() > SHORT_LIVED_MILLIS && !each.isExpired(nowMillis))
                 .mapToLong(TokenRecord::expiresMillis)
                 .min();
+    }
+
+    private Stream<KeyValue> read(Operation.Range range) {
+        return ((OperationResult.Range) KeyspaceClient.present(core.host().read(range))).keyValues().stream();
     }
 
     private void keyStatuses(MetricsText out) {

@@ -58,8 +58,9 @@ public final class LoginService {
 
     /** Makes the token of a person; refuses one who would have no right at all. */
     public CompletableFuture<TokenService.Created> logIn(Person person) {
-        return reads.range(Scope.allGroups(), ReadLevel.LINEARIZABLE).thenCompose(known -> {
-            List<String> groups = known.stream()
+        Operation.Range names = Operation.Range.of(Scope.allGroups()).withView(Operation.View.KEYS_ONLY);
+        return reads.found(names, ReadLevel.LINEARIZABLE).thenCompose(known -> {
+            List<String> groups = known.keyValues().stream()
                     .map(each -> Scope.groupOf(each.key()))
                     .filter(person.groups()::contains)
                     .toList();

@@ -167,9 +167,10 @@ public final class TokenService implements Authorizer {
     /** Every token's record. */
     public CompletableFuture<List<TokenRecord>> list(Principal caller) {
         caller.require(Permission.ADMIN);
-        return range(TokenRecord.folder(), ReadLevel.LINEARIZABLE).thenApply(all -> all.stream()
-                .map(kv -> TokenRecord.of(kv.key(), kv.value()))
-                .toList());
+        return reads.range(KeyRange.prefix(TokenRecord.folder()), ReadLevel.LINEARIZABLE)
+                .thenApply(all -> all.stream()
+                        .map(kv -> TokenRecord.of(kv.key(), kv.value()))
+                        .toList());
     }
 
     /** Takes a token back; the last administrator's is refused. */
@@ -177,7 +178,12 @@ public final class TokenService implements Authorizer {
         caller.require(Permission.ADMIN);
         if (!ID.matcher(id).matches())
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "id: not a token id (expected: 16 of 0-9 and a-f)");
-        return range(TokenRecord.folder(), ReadLevel.LINEARIZABLE).thenCompose(all -> revoke(id, all, caller.name()));
+        List<KeyValue> relevant = new ArrayList<>();
+        return reads.each(KeyRange.prefix(TokenRecord.folder()), Integer.MAX_VALUE, ReadLevel.LINEARIZABLE, stored -> {
+                    TokenRecord token = TokenRecord.of(stored.key(), stored.value());
+                    if (token.id().equals(id) || token.isAdministratorToken()) relevant.add(stored);
+                })
+                .thenCompose(done -> revoke(id, relevant, caller.name()));
     }
 
     private CompletableFuture<Void> revoke(String id, List<KeyValue> all, String who) {
@@ -275,10 +281,6 @@ public final class TokenService implements Authorizer {
             KeyValue stored = read.keyValues().get(0);
             return Optional.of(new Found(TokenRecord.of(stored.key(), stored.value()), read.revision()));
         });
-    }
-
-    private CompletableFuture<List<KeyValue>> range(Bytes prefix, ReadLevel level) {
-        return reads.range(KeyRange.prefix(prefix), level);
     }
 
     private CompletableFuture<Principal> principal(TokenRecord record, long revision) {

@@ -186,7 +186,7 @@ public final class ChangeRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> list(Request request) {
-        int limit = (int) Math.min(request.queryLong("limit", Integer.MAX_VALUE), Integer.MAX_VALUE);
+        int limit = (int) Math.min(request.queryLong("limit", ChangePageBuilder.NO_LIMIT), Integer.MAX_VALUE);
         ChangeService.Wish wish = new ChangeService.Wish(
                 request.query("state").map(ChangeRoutes::states).orElse(Set.of()),
                 request.query("before").orElse(""),

@@ -226,13 +226,20 @@ public final class ChangeService {
                 environment, change, texts.stream().map(Text::text).toList());
     }
 
-    /** The changes of an environment that the caller may see, newest first. */
-    public CompletableFuture<List<Change>> list(Principal caller, String environment) {
+    /** Passes on the changes of an environment that the caller may see, newest first, while {@code visit} returns true. */
+    public CompletableFuture<Void> scan(Principal caller, String environment, String before, Predicate<Change> visit) {
         caller.require(List.of(Verb.READ), environment, "", "");
-        return stored.list(environment).thenApply(all -> all.stream()
-                .filter(change -> change.edits().stream().allMatch(each -> caller.rights()
-                        .allows(Verb.READ, environment, each.application(), each.file())))
-                .toList());
+        Predicate<ChangeEdit> readable =
+                each -> caller.rights().allows(Verb.READ, environment, each.application(), each.file());
+        return stored.scan(
+                environment, before, change -> !change.edits().stream().allMatch(readable) || visit.test(change));
+    }
+
+    /** Completes with the matching changes that the caller may see, newest first. */
+    public CompletableFuture<List<Change>> find(Principal caller, String environment, Predicate<Change> matches) {
+        ChangePageBuilder page = new ChangePageBuilder(ChangePageBuilder.NO_LIMIT);
+        return scan(caller, environment, "", change -> !matches.test(change) || page.add(change))
+                .thenApply(done -> page.build().changes());
     }
 
     /**
@@ -251,23 +258,16 @@ public final class ChangeService {
     /** @param before what the next page begins behind; empty for the last one */
     public record Page(List<Change> changes, String before) {}
 
-    /** The same by page. */
+    /** Completes with a page of the changes that the caller may see, newest first. */
     public CompletableFuture<Page> list(Principal caller, String environment, Wish wish) {
-        return list(caller, environment)
-                .thenCompose(all -> stored.filterByReviewer(environment, all, wish.reviewer))
-                .thenApply(all -> {
-                    int from = 0;
-                    while (!wish.before.isEmpty() && from < all.size())
-                        if (all.get(from++).id().equals(wish.before)) break;
-                    List<Change> found = all.subList(from, all.size()).stream()
-                            .filter(each -> wish.states.isEmpty() || wish.states.contains(each.state()))
-                            .toList();
-                    if (found.size() <= wish.limit) return new Page(found, "");
-                    List<Change> page = found.subList(0, wish.limit);
-                    return new Page(
-                            page,
-                            page.isEmpty() ? "" : page.get(page.size() - 1).id());
-                });
+        caller.require(List.of(Verb.READ), environment, "", "");
+        ChangePageBuilder page = new ChangePageBuilder(wish.limit);
+        return stored.selectByReviewer(environment, wish.reviewer)
+                .thenApply(byReviewer ->
+                        byReviewer.and(each -> wish.states.isEmpty() || wish.states.contains(each.state())))
+                .thenCompose(matches ->
+                        scan(caller, environment, wish.before, each -> !matches.test(each) || page.add(each)))
+                .thenApply(done -> page.build());
     }
 
     /** One change. Fails with {@code NOT_FOUND}. */

@@ -19,12 +19,15 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Changes as they are stored, and their steps: each is a transaction that nobody else took one before. */
 final class StoredChanges {
@@ -104,32 +107,47 @@ final class StoredChanges {
         });
     }
 
-    /** Returns the changes that request the review of a user, in any letter case. An empty name selects all. */
-    CompletableFuture<List<Change>> filterByReviewer(String environment, List<Change> changes, String reviewer) {
-        if (reviewer.isEmpty()) return CompletableFuture.completedFuture(changes);
-        return reads.range(KeyRange.prefix(ReleasePlan.key(environment, "")), ReadLevel.LINEARIZABLE)
-                .thenApply(plans -> {
-                    Set<Bytes> requested = plans.stream()
-                            .filter(each ->
-                                    ApiValues.orEmpty(Records.read(each.value(), ReleasePlan.class)
-                                                    .reviewers())
-                                            .stream()
-                                            .anyMatch(reviewer::equalsIgnoreCase))
-                            .map(KeyValue::key)
-                            .collect(Collectors.toSet());
-                    return changes.stream()
-                            .filter(each -> requested.contains(ReleasePlan.key(environment, each.id())))
-                            .toList();
-                });
+    /** Completes with a filter for the changes that request the review of a user, in any letter case. An empty name selects all. */
+    CompletableFuture<Predicate<Change>> selectByReviewer(String environment, String reviewer) {
+        if (reviewer.isEmpty()) return CompletableFuture.completedFuture(change -> true);
+        Set<Bytes> requested = new HashSet<>();
+        return reads.each(
+                        KeyRange.prefix(ReleasePlan.key(environment, "")),
+                        Integer.MAX_VALUE,
+                        ReadLevel.LINEARIZABLE,
+                        each -> {
+                            var reviewers = ApiValues.orEmpty(Records.read(each.value(), ReleasePlan.class)
+                                    .reviewers());
+                            if (reviewers.stream().anyMatch(reviewer::equalsIgnoreCase)) requested.add(each.key());
+                        })
+                .thenApply(done -> change -> requested.contains(ReleasePlan.key(environment, change.id())));
     }
 
-    /** The changes of an environment, newest first. */
-    CompletableFuture<List<Change>> list(String environment) {
-        return reads.range(Change.all(environment), ReadLevel.LINEARIZABLE).thenApply(all -> {
-            List<KeyValue> newest = new ArrayList<>(all);
-            newest.sort(Comparator.comparingLong(KeyValue::createRevision).reversed());
-            return newest.stream().map(each -> Change.decode(each.value())).toList();
+    /**
+     * Reads the changes of an environment one at a time, newest first, while {@code visit} returns true. Each can name thousands of files.
+     *
+     * @param before the id of the change to start after; empty to start with the newest
+     */
+    CompletableFuture<Void> scan(String environment, String before, Predicate<Change> visit) {
+        Operation.Range all = Operation.Range.of(Change.all(environment)).withView(Operation.View.KEYS_ONLY);
+        return reads.found(all, ReadLevel.LINEARIZABLE).thenCompose(found -> {
+            Stream<Bytes> keys = found.keyValues().stream()
+                    .sorted(Comparator.comparingLong(KeyValue::createRevision).reversed())
+                    .map(KeyValue::key);
+            if (!before.isEmpty())
+                keys = keys.dropWhile(key -> !key.toUtf8().endsWith("/" + before))
+                        .skip(1);
+            return visitRemaining(keys.toList().iterator(), visit);
         });
+    }
+
+    private CompletableFuture<Void> visitRemaining(Iterator<Bytes> keys, Predicate<Change> visit) {
+        if (!keys.hasNext()) return CompletableFuture.completedFuture(null);
+        // Two steps, so that the stack does not retain the earlier changes.
+        return reads.one(keys.next(), ReadLevel.STALE)
+                .thenApply(found ->
+                        found.isEmpty() || visit.test(Change.decode(found.get().value())))
+                .thenCompose(more -> more ? visitRemaining(keys, visit) : CompletableFuture.completedFuture(null));
     }
 
     /** The texts of a change in the order of its edits. */

@@ -28,7 +28,10 @@ public final class RolloutScanner {
                                         ? records.range().end()
                                         : keys.get(end).key());
                         all = all.thenCompose(done -> reads.found(
-                                        Operation.Range.of(batch).atRevision(records.revision()), ReadLevel.STALE))
+                                        Operation.Range.of(batch)
+                                                .withLimit(BATCH)
+                                                .atRevision(records.revision()),
+                                        ReadLevel.STALE))
                                 .thenAccept(read -> {
                                     for (int i = read.keyValues().size() - 1; i >= 0; i--)
                                         take.accept(read.keyValues().get(i));

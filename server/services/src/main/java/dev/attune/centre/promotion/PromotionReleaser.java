@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a promotion into a change request, and takes it as far as the target allows. Thread-safe; never blocks. */
@@ -67,10 +68,10 @@ final class PromotionReleaser {
 
     /** A repeated promotion finds its change while that is in review or approved. */
     private CompletableFuture<PromoteResponse> requestApproval(Principal caller, PromotionPlan plan, String message) {
-        return changes.list(caller, plan.scope().to()).thenCompose(all -> all.stream()
-                .filter(each -> (each.state() == ChangeState.REVIEW || each.state() == ChangeState.APPROVED)
-                        && each.author().equals(caller.name())
-                        && each.message().equals(message))
+        Predicate<Change> same = each -> (each.state() == ChangeState.REVIEW || each.state() == ChangeState.APPROVED)
+                && each.author().equals(caller.name())
+                && each.message().equals(message);
+        return changes.find(caller, plan.scope().to(), same).thenCompose(all -> all.stream()
                 .findFirst()
                 .map(each -> CompletableFuture.completedFuture(plan.toResponse(
                         each.state() == ChangeState.APPROVED ? "approved" : "pending-approval", each.id(), null)))

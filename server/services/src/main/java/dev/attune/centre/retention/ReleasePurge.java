@@ -92,22 +92,21 @@ final class ReleasePurge {
     /** Returns deletions of the equal contents of finished changes. An open change still needs its content. */
     private CompletableFuture<List<Operation>> findCopies(Coordinate file, Bytes content) {
         List<Operation> deletes = new ArrayList<>();
-        return reads.range(Change.all(file.environment()), ReadLevel.LINEARIZABLE)
-                .thenCompose(changes -> {
+        List<Bytes> candidates = new ArrayList<>();
+        return reads.each(Change.all(file.environment()), Integer.MAX_VALUE, ReadLevel.LINEARIZABLE, each -> {
+                    Change change = Change.decode(each.value());
+                    if (change.state() != ChangeState.RELEASED && change.state() != ChangeState.REJECTED) return;
+                    for (int i = 0; i < change.edits().size(); i++)
+                        if (change.file(file.environment(), change.edits().get(i))
+                                .equals(file)) candidates.add(Change.textKey(file.environment(), change.id(), i));
+                })
+                .thenCompose(scanned -> {
                     CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-                    for (KeyValue each : changes) {
-                        Change change = Change.decode(each.value());
-                        if (change.state() != ChangeState.RELEASED && change.state() != ChangeState.REJECTED) continue;
-                        for (int i = 0; i < change.edits().size(); i++) {
-                            if (!change.file(file.environment(), change.edits().get(i))
-                                    .equals(file)) continue;
-                            Bytes key = Change.textKey(file.environment(), change.id(), i);
-                            all = all.thenCompose(done -> reads.one(key, ReadLevel.STALE))
-                                    .thenAccept(copy -> copy.filter(
-                                                    stored -> stored.value().equals(content))
-                                            .ifPresent(stored -> deletes.add(Operation.Delete.of(key))));
-                        }
-                    }
+                    for (Bytes key : candidates)
+                        all = all.thenCompose(done -> reads.one(key, ReadLevel.STALE))
+                                .thenAccept(copy -> copy.filter(
+                                                stored -> stored.value().equals(content))
+                                        .ifPresent(stored -> deletes.add(Operation.Delete.of(key))));
                     return all.thenApply(done -> deletes);
                 });
     }

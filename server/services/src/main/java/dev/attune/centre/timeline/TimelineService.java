@@ -110,16 +110,21 @@ public final class TimelineService {
             Principal caller, String environment, String application, TimelinePageBuilder builder) {
         var decided = decisions.newest(caller, environment, application);
         var moved = rollouts.list(caller, environment).thenApply(RolloutHistory::records);
-        var changed = changes.list(caller, environment);
-        return CompletableFuture.allOf(decided, moved, changed).thenApply(done -> {
+
+        return CompletableFuture.allOf(decided, moved).thenCompose(done -> {
             unmade(decided.join()).forEach(builder::add);
             addUncommitted(moved.join(), application, builder);
             Page page = builder.build();
             Origins origins = new Origins(page.entries);
             moved.join().forEach(origins::rollout);
-            changed.join().forEach(each -> origins.change(environment, each));
+
             decided.join().forEach(origins::decision);
-            return new Page(page.entries.stream().map(origins::named).toList(), page.beforeMillis);
+            return changes.scan(caller, environment, "", each -> {
+                        origins.change(environment, each);
+                        return true;
+                    })
+                    .thenApply(scanned ->
+                            new Page(page.entries.stream().map(origins::named).toList(), page.beforeMillis));
         });
     }
 

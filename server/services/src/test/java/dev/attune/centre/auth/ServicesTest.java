@@ -474,7 +474,8 @@ final class ServicesTest {
     private void changes(ChangeService changes) {
         matrix.row("ChangeService.create/4", Set.of(Verb.EDIT), by -> changes.create(by, "prod", "", List.of()));
         matrix.row("ChangeService.edit/5", Set.of(Verb.EDIT), by -> changes.edit(by, "prod", "c", "", List.of()));
-        matrix.row("ChangeService.list/2", Set.of(Verb.READ), by -> changes.list(by, "prod"));
+        matrix.row("ChangeService.find/3", Set.of(Verb.READ), by -> changes.find(by, "prod", each -> true));
+        matrix.row("ChangeService.scan/4", Set.of(Verb.READ), by -> changes.scan(by, "prod", "", each -> true));
         ChangeService.Wish all = new ChangeService.Wish(Set.of(), "", 10);
         matrix.row("ChangeService.list/3", Set.of(Verb.READ), by -> changes.list(by, "prod", all));
         matrix.row("ChangeService.get/3", Set.of(Verb.READ), by -> changes.get(by, "prod", "c"));

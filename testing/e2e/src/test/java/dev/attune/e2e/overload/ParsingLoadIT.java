@@ -155,6 +155,34 @@ final class ParsingLoadIT {
         }
     }
 
+    @Test
+    void listsAndImportsThatCannotFit_areTooLarge_andTokensCanStillBeRevoked() throws Exception {
+        String grant = ",{\"environment\": \"N\", \"application\": \"N\", \"file\": \"N\", \"verbs\": [\"read\"]}";
+        String token = "{\"name\": \"t\", \"role\": \"scoped\", \"grants\": ["
+                + join(64, i -> grant.replace("N", "n".repeat(110) + i)).substring(1) + "]}";
+        try (ServerCluster cluster = prepare()) {
+            RestClient api = start(cluster, "128m");
+            String id = "";
+            for (int i = 0; i < 420; i++)
+                id = api.json("POST", "/api/v1/tokens", token).path("id").asText();
+            assertThat(api.send("GET", "/api/v1/tokens", "").statusCode()).isEqualTo(413);
+            api.call("DELETE", "/api/v1/tokens/" + id, "");
+
+            String edits = join(7_000, i -> ",{\"application\": \"a\", \"file\": \"" + i + ".txt\", \"text\": \"1\"}");
+            for (int i = 0; i < 3; i++)
+                api.call("POST", "/api/v1/envs/prod/changes", "{\"edits\": [" + edits.substring(1) + "]}");
+            assertThat(api.send("GET", "/api/v1/envs/prod/changes", "").statusCode())
+                    .isEqualTo(413);
+
+            for (int i = 0; i < 30; i++) api.call("PUT", FILES + i + ".properties", "k=" + "v".repeat(1 << 20));
+            String imports =
+                    "attune.import=" + join(30, i -> "," + i + ".properties").substring(1);
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
+                            api.send("PUT", FILES + "all.properties", imports).body())
+                    .contains("TOO_LARGE", "depends on"));
+        }
+    }
+
     private static String readFirstUpdate(RestClient api) throws Exception {
         try (Stream<String> lines = api.get(APPS + "orders/subscribe", HttpResponse.BodyHandlers.ofLines())
                 .body()) {

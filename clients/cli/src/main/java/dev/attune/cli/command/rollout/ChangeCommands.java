@@ -4,7 +4,6 @@ import static dev.attune.api.ApiValues.orEmpty;
 
 import dev.attune.api.changes.ChangeDetails;
 import dev.attune.api.changes.ChangeInfo;
-import dev.attune.api.changes.ChangeList;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.drafts.DraftResponse;
@@ -14,6 +13,7 @@ import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.command.support.ChangeLister;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.EmptyPipeCheck;
@@ -226,7 +226,7 @@ public final class ChangeCommands {
 
         @Override
         public Integer call() {
-            var response = context.client().get(path(environment, ""), ChangeList.class);
+            var response = ChangeLister.readAll(context.client(), environment);
             context.answer(response, changes -> {
                 Table table = Table.of("CHANGE", "STATE", "AUTHOR", "CREATED", "FILES", "MESSAGE");
                 for (var each : changes.changes())

@@ -3,12 +3,11 @@ package dev.attune.cli.command.transfer;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.changes.ChangeInfo;
-import dev.attune.api.changes.ChangeList;
-import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.apply.SourceClient;
+import dev.attune.cli.command.support.ChangeLister;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SkippedFile;
@@ -100,12 +99,7 @@ final class ImportReport {
     private static List<ChangeInfo> readChanges(SourceClient source, PlanResult result) {
         List<String> ids = result.changes().stream().map(SourceChange::id).toList();
         if (ids.isEmpty()) return List.of();
-        return source
-                .client()
-                .get("/api/v1/envs/" + ApiRequest.encode(source.environment()) + "/changes", ChangeList.class)
-                .body()
-                .changes()
-                .stream()
+        return ChangeLister.readAll(source.client(), source.environment()).body().changes().stream()
                 .filter(each -> ids.contains(each.id()))
                 .sorted(Comparator.comparingInt(each -> ids.indexOf(each.id())))
                 .toList();

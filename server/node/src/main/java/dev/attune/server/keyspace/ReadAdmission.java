@@ -1,5 +1,6 @@
 package dev.attune.server.keyspace;
 
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.Reservation;
@@ -24,7 +25,7 @@ final class ReadAdmission {
     // A page is this fraction of the largest read, so that two pages fit in the share as JSON.
     private static final int PAGE_DIVISOR = 4;
     private static final int MODEST_DIVISOR = 8;
-    private static final long LIST_BYTES_MIN = 8 << 20;
+
     // How long a refusal waits for the newest state, before the local state decides.
     private static final long CATCH_UP_MILLIS = 200;
 
@@ -54,7 +55,7 @@ final class ReadAdmission {
                 && range.limit() == 0
                 && range.view() != Operation.View.KEYS_ONLY
                 && !isPointRead(range);
-        long limit = Math.max(LIST_BYTES_MIN, memory.readBytesMax());
+        long limit = ListLimit.readableBytes();
         if (unbounded
                 && host.inspect(store -> store.measure(operation, ResultMeter.upTo(limit)))
                         .exceeded())

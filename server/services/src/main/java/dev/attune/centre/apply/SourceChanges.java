@@ -6,6 +6,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.centre.changes.ChangeListLimit;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.concurrent.AsyncLoop;
 import dev.attune.centre.keyspace.KeyspaceClient;
@@ -122,12 +123,13 @@ final class SourceChanges {
 
     /** Returns the tracked changes that the caller may edit. */
     CompletableFuture<List<Tracked>> list(Principal caller, SourceRef source, String prefix) {
+        ChangeListLimit memory = new ChangeListLimit();
         return store.range(KeyRange.prefix(source.changeKey(prefix)), ReadLevel.LINEARIZABLE)
                 .thenCompose(keys -> loop.map(keys, each -> store.one(
                                 Change.key(source.environment(), each.value().toUtf8()),
                                 ReadLevel.atLeast(each.modRevision()))
-                        .thenApply(
-                                found -> found.map(change -> new Tracked(each.key(), Change.decode(change.value()))))))
+                        .thenApply(found -> found.map(
+                                change -> new Tracked(each.key(), memory.retain(Change.decode(change.value())))))))
                 .thenApply(all -> all.stream()
                         .flatMap(Optional::stream)
                         .filter(each -> allows(caller, Verb.EDIT, source, each.change))

@@ -6,6 +6,7 @@ import dev.attune.access.Verb;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -130,17 +131,18 @@ public final class SettingsService {
         caller.require(List.of(Verb.EDIT, Verb.RELEASE), environment, application, file);
         settings.formatOf(file).requireAllowedFor(file);
         String target = environment + "/" + application + "/" + file;
-        Bytes key = FileSettings.key(environment, application, file);
+        Operation.Put put = Operation.Put.of(FileSettings.key(environment, application, file), settings.encode());
         CompletableFuture<List<Compare>> admitted = caller.rights().allows(Verb.ADMIN, environment, "", "")
                 ? CompletableFuture.completedFuture(List.of())
                 : admit(new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file), settings);
         return CompletableFuture.allOf(
+                        ListLimit.requireRoom(
+                                reads, "file settings of " + environment, FileSettings.all(environment), put),
                         reads.requireFeatureIf(file.contains("/"), ClusterFeature.FOLDERS),
                         reads.requireFeatureIf(
                                 settings.formatOf(file) != Format.of(file), ClusterFeature.DECLARED_FORMATS))
                 .thenCompose(supported -> admitted)
-                .thenCompose(compares ->
-                        put(caller, compares, Operation.Put.of(key, settings.encode()), "file.settings", target));
+                .thenCompose(compares -> put(caller, compares, put, "file.settings", target));
     }
 
     public CompletableFuture<EnvironmentSettings> environment(Principal caller, String environment) {

@@ -2,6 +2,7 @@ package dev.attune.centre.overview;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
+import dev.attune.centre.changes.ChangeListLimit;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.cluster.ClusterStatus;
 import dev.attune.centre.files.FileService;
@@ -68,13 +69,14 @@ public final class OverviewService {
         caller.require(Permission.KNOWN);
         return sources.files.environments(caller, ReadLevel.LINEARIZABLE).thenCompose(found -> {
             LatestRollouts latest = new LatestRollouts();
+            ChangeListLimit limit = new ChangeListLimit();
             List<CompletableFuture<InEnvironment>> all = new ArrayList<>();
             for (String name : found.names())
                 all.add(
                         all.size() < CONCURRENT_ENVIRONMENTS
-                                ? in(caller, name, latest)
+                                ? in(caller, name, latest, limit)
                                 : all.get(all.size() - CONCURRENT_ENVIRONMENTS)
-                                        .thenCompose(earlier -> in(caller, name, latest)));
+                                        .thenCompose(earlier -> in(caller, name, latest, limit)));
             return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                     .thenApply(done -> new Seen(
                             health(), all.stream().map(CompletableFuture::join).toList(), latest.toList()));
@@ -87,10 +89,16 @@ public final class OverviewService {
         return now.alarms().isEmpty() ? Health.HEALTHY : Health.ALARMS;
     }
 
-    private CompletableFuture<InEnvironment> in(Principal caller, String name, LatestRollouts latest) {
+    private CompletableFuture<InEnvironment> in(
+            Principal caller, String name, LatestRollouts latest, ChangeListLimit limit) {
         var applications = sources.files.applications(caller, name, ReadLevel.LINEARIZABLE);
         var rules = sources.settings.environment(caller, name);
-        var changes = sources.changes.list(caller, name, new ChangeService.Wish(OPEN, "", CHANGES_MAX));
+        var changes = sources.changes
+                .list(caller, name, new ChangeService.Wish(OPEN, "", CHANGES_MAX))
+                .thenApply(page -> {
+                    page.changes().forEach(limit::count);
+                    return page;
+                });
         var rollouts = sources.rollouts.list(caller, name).thenApply(history -> {
             latest.addEnded(history.records());
             return history.records().stream()

@@ -135,8 +135,9 @@ class OverloadIT {
                     .toString();
             // The shell drops the file's name and "java -cp CLASS_PATH MAIN_CLASS".
             // Linux divides the CPU between sessions, as between services. In one session, the threads of the
-// other nodes would outnumber the single thread of a garbage collection.
-String script = "export ATTUNE_HEAP=$(sed s/-Xmx// \"$1\"); shift 5; exec $(command -v setsid) \"$0\" server \"$@\"";
+            // other nodes would outnumber the single thread of a garbage collection.
+            String script =
+                    "export ATTUNE_HEAP=$(sed s/-Xmx// \"$1\"); shift 5; exec $(command -v setsid) \"$0\" server \"$@\"";
             return new ServerProcess.JvmSetup(
                     List.of("sh", "-c", script, launcher, heap.toString()),
                     List.of(),

@@ -162,9 +162,20 @@ final class ParsingLoadIT {
                 + join(64, i -> grant.replace("N", "n".repeat(110) + i)).substring(1) + "]}";
         try (ServerCluster cluster = prepare()) {
             RestClient api = start(cluster, "128m");
+            HttpResponse<String> created;
+            int count = 0;
+            do created = api.send("POST", "/api/v1/tokens", token);
+            while (created.statusCode() < 300 && ++count < 500);
+            assertThat(created.body()).contains("The stored tokens have reached");
+            assertThat(api.call("GET", "/api/v1/tokens", "")).contains("scoped");
+
+            cluster.servers().get(0).kill();
+            start(cluster, "256m");
             String id = "";
-            for (int i = 0; i < 420; i++)
+            for (int i = 0; i < 120; i++)
                 id = api.json("POST", "/api/v1/tokens", token).path("id").asText();
+            cluster.servers().get(0).kill();
+            start(cluster, "128m");
             assertThat(api.send("GET", "/api/v1/tokens", "").statusCode()).isEqualTo(413);
             api.call("DELETE", "/api/v1/tokens/" + id, "");
 

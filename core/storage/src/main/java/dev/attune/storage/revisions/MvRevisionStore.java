@@ -52,6 +52,8 @@ public final class MvRevisionStore implements RevisionStore {
     // A batch that writes and removes more than this is not held in memory. No batch of puts reaches it.
     private static final long BATCH_BYTES_MAX = 16 << 20;
     private static final int CHANGE_OVERHEAD_BYTES = 128;
+    // The page itself, and the write buffer while it grows.
+    private static final int REWRITE_COPIES = 3;
     private static final long SPILL_BYTES = 2 << 20;
 
     private final RevisionOptions options;
@@ -172,12 +174,17 @@ public final class MvRevisionStore implements RevisionStore {
     @Override
     public void put(long revision, int sub, @Nullable Bytes record) {
         RecordPosition place = new RecordPosition(revision, sub);
+        int unsavedBefore = store.getUnsavedMemory();
         try {
             CheckedRecord former =
                     record == null ? map.remove(place) : map.put(place, CheckedRecord.of(revision, sub, record));
+            // A removal loads and rewrites a whole page, which can hold large records.
+            long rewritten = record == null ? Math.max(0, store.getUnsavedMemory() - unsavedBefore) : 0;
+            gatheredBytes += rewritten;
             if (!cleared && !spilled) {
                 batch.add(new Former(place, former));
                 batchBytes += CHANGE_OVERHEAD_BYTES
+                        + REWRITE_COPIES * rewritten
                         + (record == null ? 0 : record.size())
                         + (former == null ? 0 : former.bytes().size());
                 if (batchBytes > BATCH_BYTES_MAX) spill();

@@ -19,9 +19,10 @@ final class RecordPositionType extends BasicDataType<RecordPosition> {
         return MEMORY_BYTES;
     }
 
+    /** With estimates, removing a small record would subtract the average size of the records in its page. */
     @Override
     public boolean isMemoryEstimationAllowed() {
-        return true;
+        return false;
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 final class SmallHeapTest {
     @ParameterizedTest
-    @ValueSource(strings = {"values", "requests"})
+    @ValueSource(strings = {"values", "requests", "removals"})
     void stateLargerThanTheHeap_isWrittenAndOpened(String load, @TempDir Path directory) throws Exception {
         ProcessResult result = ProcessLauncher.java(SmallHeapTest.class, 40)
                 .arguments(load, directory.toString())
@@ -33,8 +33,31 @@ final class SmallHeapTest {
 
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[1]);
-        write(directory, arguments[0].equals("values"));
-        open(directory).close();
+        if (arguments[0].equals("removals")) removeBesideLargeRecords(directory);
+        else {
+            write(directory, arguments[0].equals("values"));
+            open(directory).close();
+        }
+    }
+
+    /** Removing a small record rewrites its page, with the large record in it. */
+    private static void removeBesideLargeRecords(Path directory) throws IOException {
+        try (MvRevisionStore store = MvRevisionStore.open(directory, RevisionOptions.defaults())) {
+            for (int revision = 1; revision <= 200; revision++) {
+                for (int sub = 0; sub < 40; sub++)
+                    store.put(revision, sub, Bytes.wrap(new byte[sub == 20 ? 400_000 : 10]));
+                store.commit();
+            }
+            for (int revision = 1; revision <= 200; revision++)
+                for (int sub = 0; sub < 40; sub++) if (sub != 20) store.put(revision, sub, null);
+            store.commit();
+        }
+        try (MvRevisionStore store = MvRevisionStore.open(directory, RevisionOptions.defaults())) {
+            for (int revision = 1; revision <= 200; revision++) {
+                assertThat(store.get(revision, 19)).isNull();
+                assertThat(store.get(revision, 20)).isNotNull();
+            }
+        }
     }
 
     private static Store open(Path directory) throws IOException {

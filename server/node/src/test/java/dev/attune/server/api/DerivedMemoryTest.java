@@ -57,6 +57,24 @@ final class DerivedMemoryTest extends SharedNodeFixture {
     }
 
     @Test
+    void policyFiles_areLimitedInTotal() throws Exception {
+        memory.heapBytes = 16 << 20;
+        String policy =
+                "kind: TuningPolicy\nmetadata: {name: p, app: APP}\nspec: {key: k, envelope: [1, 9], steps: {when: 'avg(m, 30s) > 1', set: 2}}\n#"
+                        + "x".repeat(40_000);
+        for (String app : List.of("a", "b")) callOk("PUT", ENV + "/apps/" + app + "/files/application.yaml", "k: 1");
+        callOk("PUT", ENV + "/apps/a/files/p.policy", policy.replace("APP", "a"));
+
+        assertThat(call("PUT", ENV + "/apps/b/files/p.policy", policy.replace("APP", "b"))
+                        .body())
+                .contains("would exceed 65536 bytes");
+
+        callOk("PUT", ENV + "/apps/a/files/p.policy", policy.replace("APP", "a") + "x".repeat(5_000));
+        callOk("DELETE", ENV + "/apps/a/files/p.policy", "");
+        callOk("PUT", ENV + "/apps/b/files/p.policy", policy.replace("APP", "b"));
+    }
+
+    @Test
     void literalThatAliasesRepeat_isLimitedInTheListOfKeys() {
         Document file = parse("a: &a " + "1".repeat(900) + "\nb: [" + "*a,".repeat(2_000) + "1]");
         memory.heapBytes = 16 << 20;

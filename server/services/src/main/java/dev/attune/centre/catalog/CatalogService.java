@@ -16,12 +16,14 @@ import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.NameListing;
 import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.record.Records;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.List;
@@ -83,16 +85,20 @@ public final class CatalogService {
                             Objects.requireNonNullElse(request.owner(), old.owner()),
                             Objects.requireNonNullElse(request.strict(), old.strict()),
                             false));
-                    return write(
-                            List.of(Compare.modRevisionIs(
-                                    key, stored.map(KeyValue::modRevision).orElse(0L))),
-                            key,
-                            entry,
-                            audit.record(
-                                    caller.name(),
-                                    kind(application) + ".put",
-                                    name(environment, application),
-                                    entry.strict() ? "strict" : ""));
+                    KeyRange siblings = KeyRange.prefix(CatalogEntry.folder(application.isEmpty() ? "" : environment));
+                    return ListLimit.requireRoom(
+                                    store, "descriptions", siblings, Operation.Put.of(key, Records.write(entry)))
+                            .thenCompose(fits -> write(
+                                    List.of(Compare.modRevisionIs(
+                                            key,
+                                            stored.map(KeyValue::modRevision).orElse(0L))),
+                                    key,
+                                    entry,
+                                    audit.record(
+                                            caller.name(),
+                                            kind(application) + ".put",
+                                            name(environment, application),
+                                            entry.strict() ? "strict" : "")));
                 })
                 .thenCompose(done -> describe(caller, environment, application));
     }

@@ -2,6 +2,7 @@ package dev.attune.centre.files;
 
 import dev.attune.centre.policies.KeyEffectCheck;
 import dev.attune.centre.policies.PolicyFiles;
+import dev.attune.centre.policies.PolicySizeLimit;
 import dev.attune.centre.policies.PolicyTexts;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
@@ -22,6 +23,7 @@ import dev.attune.tuning.policy.RolloutPolicy;
 import dev.attune.tuning.policy.TuningPolicy;
 import dev.attune.tuning.signal.NearestNames;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,11 @@ final class PolicyCheck {
 
     /** Fails with {@code INVALID_ARGUMENT}, the policy and the field. */
     CompletableFuture<Void> check(FileSnapshot snapshot, String text, PendingFiles pending) {
+        Map<Coordinate, Bytes> contents = new HashMap<>(pending.contents());
+        contents.put(snapshot.file(), Bytes.utf8(text));
         return PolicyTexts.compile(text.length(), () -> writes.policies().read(snapshot.file(), text))
+                .thenCombine(
+                        PolicySizeLimit.requireRoom(writes.keyspaceClient(), contents), (policies, fits) -> policies)
                 .thenCompose(policies -> check(snapshot, policies, pending));
     }
 

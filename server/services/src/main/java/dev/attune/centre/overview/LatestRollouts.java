@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** Retains the newest ended rollouts of all environments. Each can name thousands of files. Thread-safe. */
 final class LatestRollouts {
-    static final int COUNT = 8;
+    private static final int COUNT = 8;
 
     private List<RolloutRecord> latest = List.of();
 

@@ -12,6 +12,7 @@ import dev.attune.centre.instances.InstancePage;
 import dev.attune.centre.instances.InstanceService;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.rollouts.RolloutService;
+import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 public final class OverviewService {
     private static final Set<ChangeState> OPEN = EnumSet.of(ChangeState.REVIEW, ChangeState.APPROVED);
     private static final int CHANGES_MAX = 100;
-    private static final int CONCURRENT_ENVIRONMENTS = 2;
+
     /** Instances that are looked at for why they rejected a release. */
     private static final int REASONS_MAX = 20;
 
@@ -71,12 +72,14 @@ public final class OverviewService {
             LatestRollouts latest = new LatestRollouts();
             ChangeListLimit limit = new ChangeListLimit();
             List<CompletableFuture<InEnvironment>> all = new ArrayList<>();
-            for (String name : found.names())
-                all.add(
-                        all.size() < CONCURRENT_ENVIRONMENTS
-                                ? in(caller, name, latest, limit)
-                                : all.get(all.size() - CONCURRENT_ENVIRONMENTS)
-                                        .thenCompose(earlier -> in(caller, name, latest, limit)));
+            CompletableFuture<?> turn = CompletableFuture.completedFuture(null);
+            for (String name : found.names()) {
+                // One environment's records at a time, to limit memory use. Waiting for other nodes overlaps.
+                CompletableFuture<OpenRecords> open =
+                        turn.thenCompose(earlier -> readOpen(caller, name, latest, limit));
+                all.add(open.thenCompose(records -> in(caller, name, records)));
+                turn = open;
+            }
             return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                     .thenApply(done -> new Seen(
                             health(), all.stream().map(CompletableFuture::join).toList(), latest.toList()));
@@ -89,15 +92,15 @@ public final class OverviewService {
         return now.alarms().isEmpty() ? Health.HEALTHY : Health.ALARMS;
     }
 
-    private CompletableFuture<InEnvironment> in(
+    private record OpenRecords(List<Change> changes, List<RolloutRecord> rollouts) {}
+
+    private CompletableFuture<OpenRecords> readOpen(
             Principal caller, String name, LatestRollouts latest, ChangeListLimit limit) {
-        var applications = sources.files.applications(caller, name, ReadLevel.LINEARIZABLE);
-        var rules = sources.settings.environment(caller, name);
         var changes = sources.changes
                 .list(caller, name, new ChangeService.Wish(OPEN, "", CHANGES_MAX))
                 .thenApply(page -> {
                     page.changes().forEach(limit::count);
-                    return page;
+                    return page.changes();
                 });
         var rollouts = sources.rollouts.list(caller, name).thenApply(history -> {
             latest.addEnded(history.records());
@@ -105,15 +108,21 @@ public final class OverviewService {
                     .filter(each -> !each.phase().isEnd())
                     .toList();
         });
+        return changes.thenCombine(rollouts, OpenRecords::new);
+    }
+
+    private CompletableFuture<InEnvironment> in(Principal caller, String name, OpenRecords open) {
+        var applications = sources.files.applications(caller, name, ReadLevel.LINEARIZABLE);
+        var rules = sources.settings.environment(caller, name);
         var policies = sources.proposals.waiting(caller, name);
         var rejections = rejections(caller, name);
-        return CompletableFuture.allOf(applications, rules, changes, rollouts, policies, rejections)
+        return CompletableFuture.allOf(applications, rules, policies, rejections)
                 .thenApply(done -> new InEnvironment(
                         name,
                         applications.join().names(),
                         rules.join().approvals(),
-                        rollouts.join(),
-                        changes.join().changes(),
+                        open.rollouts,
+                        open.changes,
                         policies.join(),
                         rejections.join()));
     }

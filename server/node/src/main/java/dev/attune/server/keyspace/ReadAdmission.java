@@ -51,18 +51,14 @@ final class ReadAdmission {
     }
 
     private CommandResult readWhole(Operation operation) {
-        boolean unbounded = operation instanceof Operation.Range range
+        if (operation instanceof Operation.Range range
                 && range.limit() == 0
                 && range.view() != Operation.View.KEYS_ONLY
-                && !isPointRead(range);
-        long limit = ListLimit.readableBytes();
-        if (unbounded
-                && host.inspect(store -> store.measure(operation, ResultMeter.upTo(limit)))
-                        .exceeded())
-            throw new AttuneException(
-                    ErrorCode.TOO_LARGE,
-                    "The stored records of this list exceed " + limit
-                            + " bytes (derived from ATTUNE_HEAP). Delete some of them, or raise the heap size.");
+                && !isPointRead(range)) {
+            ResultMeter size = ResultMeter.upTo(ListLimit.readableBytes());
+            if (host.inspect(store -> store.measure(operation, size)).exceeded())
+                throw ListLimit.tooLarge(range.range());
+        }
         return host.read(operation);
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.format.Document;
-import dev.attune.config.format.ParseMemory;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyDifference;
@@ -14,11 +13,8 @@ import dev.attune.config.resolve.Layer;
 import dev.attune.model.Bytes;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,35 +94,5 @@ final class DerivedMemoryTest extends SharedNodeFixture {
 
     private static Document parse(String yaml) {
         return Document.read("a.yaml", Bytes.utf8(yaml));
-    }
-
-    private static final class RecordingMemory implements ParseMemory {
-        final Map<Class<?>, Long> retained = new ConcurrentHashMap<>();
-        volatile long heapBytes = 1 << 30;
-
-        @Override
-        public long heapBytes() {
-            return heapBytes;
-        }
-
-        @Override
-        public void admit(long textBytes) {}
-
-        @Override
-        public ParseMemory.Account open(boolean waits) {
-            return new ParseMemory.Account() {
-                private long total;
-
-                @Override
-                public void add(long bytes) {
-                    total += bytes;
-                }
-
-                @Override
-                public void close(@Nullable Object result) {
-                    if (result != null) retained.merge(result.getClass(), total, Math::max);
-                }
-            };
-        }
     }
 }

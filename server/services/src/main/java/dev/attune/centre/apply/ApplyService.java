@@ -92,7 +92,7 @@ public final class ApplyService {
                     }
                     return new SourceState(
                             files,
-                            tracked.stream().map(each -> each.change().id()).toList());
+                            tracked.stream().map(SourceChanges.Tracked::id).toList());
                 });
     }
 
@@ -186,8 +186,8 @@ public final class ApplyService {
         origins.keySet().forEach(file -> caller.require(file, Verb.EDIT));
         return changes.list(caller, source, "").thenCompose(tracked -> {
             List<SourceChanges.Tracked> obsolete = tracked.stream()
-                    .filter(each -> each.change().state() != ChangeState.RELEASING
-                            && !update.keepChanges().contains(each.change().id()))
+                    .filter(each -> each.state() != ChangeState.RELEASING
+                            && !update.keepChanges().contains(each.id()))
                     .toList();
             List<Operation> operations = new ArrayList<>();
             obsolete.forEach(each -> operations.add(Operation.Delete.of(each.key())));

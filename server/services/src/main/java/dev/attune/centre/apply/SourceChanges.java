@@ -6,10 +6,10 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
-import dev.attune.centre.changes.ChangeListLimit;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.concurrent.AsyncLoop;
 import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
@@ -41,8 +41,8 @@ final class SourceChanges {
         this.loop = loop;
     }
 
-    /** A change, and the key that tracks it. */
-    record Tracked(Bytes key, Change change) {}
+    /** The state of a change, and the key that tracks it. Omits the edits, which can be large. */
+    record Tracked(Bytes key, String id, ChangeState state) {}
 
     /** Finds or creates the change of these files, and takes it as far as its approvals allow. */
     CompletableFuture<SourceChange> submit(
@@ -50,7 +50,10 @@ final class SourceChanges {
         String prefix = Digests.sha256(
                         Records.write(files.stream().map(PreparedFile::toEdit).toList())) + "/";
         return list(caller, source, prefix)
-                .thenCompose(tracked -> loop.map(tracked, each -> match(source, each.change, files, request.retry())))
+                .thenCompose(tracked -> loop.map(tracked, each -> read(source, each.id, ReadLevel.STALE)
+                        .thenCompose(found -> found.isEmpty()
+                                ? completedFuture(found)
+                                : match(source, found.get(), files, request.retry()))))
                 .thenCompose(matches -> matches.stream()
                         .flatMap(Optional::stream)
                         .max(Comparator.comparingLong(Change::createdMillis))
@@ -115,33 +118,39 @@ final class SourceChanges {
         List<ChangeService.Text> texts = files.stream()
                 .map(each -> new ChangeService.Text(each.toEdit(), each.content()))
                 .toList();
-        return changes.create(caller, source.environment(), message, texts).thenCompose(change -> {
-            records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
-            return store.run(new Operation.Txn(List.of(), records, List.of())).thenApply(done -> change);
-        });
+        // Checked first, so that a refusal leaves no draft behind.
+        return ListLimit.requireRoom(store, records)
+                .thenCompose(fits -> changes.create(caller, source.environment(), message, texts))
+                .thenCompose(change -> {
+                    records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
+                    return store.run(new Operation.Txn(List.of(), records, List.of()))
+                            .thenApply(done -> change);
+                });
     }
 
     /** Returns the tracked changes that the caller may edit. */
     CompletableFuture<List<Tracked>> list(Principal caller, SourceRef source, String prefix) {
-        ChangeListLimit memory = new ChangeListLimit();
-        return store.range(KeyRange.prefix(source.changeKey(prefix)), ReadLevel.LINEARIZABLE)
-                .thenCompose(keys -> loop.map(keys, each -> store.one(
-                                Change.key(source.environment(), each.value().toUtf8()),
-                                ReadLevel.atLeast(each.modRevision()))
-                        .thenApply(found -> found.map(
-                                change -> new Tracked(each.key(), memory.retain(Change.decode(change.value())))))))
-                .thenApply(all -> all.stream()
-                        .flatMap(Optional::stream)
-                        .filter(each -> allows(caller, Verb.EDIT, source, each.change))
-                        .toList());
+        Operation.Range keys =
+                Operation.Range.of(KeyRange.prefix(source.changeKey(prefix))).withView(Operation.View.KEYS_ONLY);
+        return store.found(keys, ReadLevel.LINEARIZABLE)
+                .thenCompose(found -> loop.map(found.keyValues(), each -> {
+                    String path = each.key().toUtf8();
+                    return read(source, path.substring(path.lastIndexOf('/') + 1), ReadLevel.atLeast(found.revision()))
+                            .thenApply(stored -> stored.filter(change -> allows(caller, Verb.EDIT, source, change))
+                                    .map(change -> new Tracked(each.key(), change.id(), change.state())));
+                }))
+                .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
+    }
+
+    private CompletableFuture<Optional<Change>> read(SourceRef source, String id, ReadLevel level) {
+        return store.one(Change.key(source.environment(), id), level)
+                .thenApply(found -> found.map(stored -> Change.decode(stored.value())));
     }
 
     /** Withdraws those of the changes that are open, and completes with their IDs. */
     CompletableFuture<List<String>> withdraw(Principal caller, SourceRef source, List<Tracked> obsolete) {
-        List<Change> open = obsolete.stream()
-                .map(Tracked::change)
-                .filter(each -> OPEN.contains(each.state()))
-                .toList();
+        List<Tracked> open =
+                obsolete.stream().filter(each -> OPEN.contains(each.state())).toList();
         return loop.map(open, each -> changes.withdraw(
                         caller,
                         source.environment(),

@@ -8,7 +8,6 @@ import dev.attune.access.Principal;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.KeyspaceClient;
-import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -44,11 +43,11 @@ public final class GroupService {
     public CompletableFuture<Long> put(Principal caller, String name, List<Grant> grants, List<KeyGrant> keys) {
         caller.require(Permission.ADMIN);
         Scope group = new Scope(grants, List.of(), keys);
-        Operation.Put put = Operation.Put.of(Scope.groupKey(name), group.encode());
-        List<Operation> writes = List.of(put, audit.record(caller.name(), "group.put", name, ""));
+        List<Operation> writes = List.of(
+                Operation.Put.of(Scope.groupKey(name), group.encode()),
+                audit.record(caller.name(), "group.put", name, ""));
         return reads.requireFeatureIf(!keys.isEmpty(), ClusterFeature.KEY_GRANTS)
-                .thenCompose(supported -> ListLimit.requireRoom(reads, "groups", Scope.allGroups(), put))
-                .thenCompose(fits -> reads.run(new Operation.Txn(List.of(), writes, List.of())))
+                .thenCompose(supported -> reads.run(new Operation.Txn(List.of(), writes, List.of())))
                 .thenApply(KeyspaceClient.Done::revision);
     }
 

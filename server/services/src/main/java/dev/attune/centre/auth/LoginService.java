@@ -91,7 +91,8 @@ public final class LoginService {
                     writes.add(Operation.Put.of(made.key(), made.value()));
                     writes.add(audit.record(
                             person.name(), "login", made.id(), person.role().word() + " " + scope.groups()));
-                    return reads.run(new Operation.Txn(List.of(), writes, List.of()));
+                    // An administrator must be able to log in to revoke tokens.
+                    return reads.runWithoutListLimit(new Operation.Txn(List.of(), writes, List.of()));
                 })
                 .thenApply(done -> new TokenService.Created(token, made));
     }

@@ -8,7 +8,6 @@ import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
-import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.Authorizer;
 import dev.attune.model.AttuneException;
@@ -146,15 +145,11 @@ public final class TokenService implements Authorizer {
         long ends = validFor.map(time -> now + within(time).toMillis()).orElse(0L);
         String token = generate(random);
         TokenRecord made = new TokenRecord(TokenRecord.hashOf(token), name, role, now, ends, scope);
-        Operation.Put put = Operation.Put.of(made.key(), made.value());
-        List<Operation> writes =
-                List.of(put, audit.record(caller.name(), "token.create", made.id() + " " + name, role.word()));
-        Operation txn = new Operation.Txn(List.of(), writes, List.of());
-        return new KeyspaceClient(keyspace)
-                .requireFeatureIf(!scope.keys().isEmpty(), ClusterFeature.KEY_GRANTS)
-                .thenCompose(
-                        supported -> ListLimit.requireRoom(reads, "tokens", KeyRange.prefix(TokenRecord.folder()), put))
-                .thenCompose(fits -> keyspace.write(new Command.Mutate(null, txn)))
+        List<Operation> writes = List.of(
+                Operation.Put.of(made.key(), made.value()),
+                audit.record(caller.name(), "token.create", made.id() + " " + name, role.word()));
+        return reads.requireFeatureIf(!scope.keys().isEmpty(), ClusterFeature.KEY_GRANTS)
+                .thenCompose(supported -> reads.run(new Operation.Txn(List.of(), writes, List.of())))
                 .thenApply(done -> new Created(token, made));
     }
 

@@ -16,14 +16,12 @@ import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.NameListing;
 import dev.attune.centre.keyspace.KeyspaceClient;
-import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.record.Records;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
-import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.List;
@@ -85,20 +83,16 @@ public final class CatalogService {
                             Objects.requireNonNullElse(request.owner(), old.owner()),
                             Objects.requireNonNullElse(request.strict(), old.strict()),
                             false));
-                    KeyRange siblings = KeyRange.prefix(CatalogEntry.folder(application.isEmpty() ? "" : environment));
-                    return ListLimit.requireRoom(
-                                    store, "descriptions", siblings, Operation.Put.of(key, Records.write(entry)))
-                            .thenCompose(fits -> write(
-                                    List.of(Compare.modRevisionIs(
-                                            key,
-                                            stored.map(KeyValue::modRevision).orElse(0L))),
-                                    key,
-                                    entry,
-                                    audit.record(
-                                            caller.name(),
-                                            kind(application) + ".put",
-                                            name(environment, application),
-                                            entry.strict() ? "strict" : "")));
+                    return write(
+                            List.of(Compare.modRevisionIs(
+                                    key, stored.map(KeyValue::modRevision).orElse(0L))),
+                            key,
+                            entry,
+                            audit.record(
+                                    caller.name(),
+                                    kind(application) + ".put",
+                                    name(environment, application),
+                                    entry.strict() ? "strict" : ""));
                 })
                 .thenCompose(done -> describe(caller, environment, application));
     }
@@ -159,13 +153,12 @@ public final class CatalogService {
 
     private CompletableFuture<Void> write(
             List<Compare> compares, Bytes key, CatalogEntry entry, Operation auditRecord) {
-        return store.run(new Operation.Txn(
-                        compares, List.of(Operation.Put.of(key, Records.write(entry)), auditRecord), List.of()))
-                .thenAccept(done -> {
-                    if (!done.succeeded())
-                        throw new AttuneException(
-                                ErrorCode.CONFLICT, "The description was modified concurrently. Try again.");
-                });
+        Operation.Txn txn = new Operation.Txn(
+                compares, List.of(Operation.Put.of(key, Records.write(entry)), auditRecord), List.of());
+        return (entry.deleted() ? store.runWithoutListLimit(txn) : store.run(txn)).thenAccept(done -> {
+            if (!done.succeeded())
+                throw new AttuneException(ErrorCode.CONFLICT, "The description was modified concurrently. Try again.");
+        });
     }
 
     private static String kind(String application) {

@@ -15,7 +15,8 @@ public final class ChangeListLimit {
 
     /** Adds a change to the total, or fails with {@code TOO_LARGE}. */
     public void count(Change change) {
-        long limit = Math.max(Change.FILES_MAX, ParseMeter.heapBytes() / HEAP_DIVISOR / EDIT_BYTES);
+        long filesInHeap = ParseMeter.heapBytes() / EDIT_BYTES;
+        long limit = Math.max(Math.min(Change.FILES_MAX, filesInHeap / 4), filesInHeap / HEAP_DIVISOR);
         if (files.addAndGet(change.edits().size()) > limit)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
@@ -24,7 +25,7 @@ public final class ChangeListLimit {
     }
 
     /** Adds a change to the total and to the node's memory budget, and returns it. May also fail with {@code OVERLOADED}. */
-    public Change retain(Change change) {
+    Change retain(Change change) {
         count(change);
         ParseMeter.countWhileReachable(
                 change, (long) EDIT_BYTES * change.edits().size());

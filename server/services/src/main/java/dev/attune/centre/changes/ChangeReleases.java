@@ -6,6 +6,7 @@ import dev.attune.centre.changes.StoredChanges.Held;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.rollouts.RolloutOperations;
 import dev.attune.centre.rollouts.RolloutRequest;
 import dev.attune.config.change.Change;
@@ -166,7 +167,12 @@ final class ChangeReleases {
     private CompletableFuture<RolloutRequest.Load> load(Supplier<CompletableFuture<Held>> change, String who) {
         return change.get().thenCompose(held -> {
             held.flow().requireReleasable(held.change(), clock.millis());
-            return stored.texts(held.environment(), held.change())
+            // The settings are written when the rollout commits, which is too late to refuse them.
+            return ListLimit.requireRoom(
+                            reads,
+                            SettingsEdit.planWrites(
+                                    held.environment(), held.change().edits()))
+                    .thenCompose(fits -> stored.texts(held.environment(), held.change()))
                     .thenApply(texts -> new RolloutRequest.Load(
                             items(held.environment(), held.change(), texts),
                             held.change().id(),

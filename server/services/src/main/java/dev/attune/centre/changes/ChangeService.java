@@ -1,5 +1,6 @@
 package dev.attune.centre.changes;
 
+import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.changes.ChangeComment;
@@ -129,6 +130,13 @@ public final class ChangeService {
 
     private static boolean isAllowed(Principal caller, Verb verb, String environment, Change change) {
         return change.edits().stream().allMatch(each -> caller.rights().allows(verb, change.file(environment, each)));
+    }
+
+    /** Returns the environments that have changes, as far as the caller may see them. */
+    public CompletableFuture<List<String>> listEnvironments(Principal caller) {
+        caller.require(Permission.KNOWN);
+        return stored.listEnvironments()
+                .thenApply(all -> all.stream().filter(caller.rights()::sees).toList());
     }
 
     private String freshId() {

@@ -150,6 +150,24 @@ final class StoredChanges {
                 .thenCompose(more -> more ? visitRemaining(keys, visit) : CompletableFuture.completedFuture(null));
     }
 
+    /** Returns the environments that have changes. Reads one key of each. */
+    CompletableFuture<List<String>> listEnvironments() {
+        return collectEnvironments(Change.all(), ReadLevel.LINEARIZABLE, new ArrayList<>());
+    }
+
+    private CompletableFuture<List<String>> collectEnvironments(KeyRange rest, ReadLevel level, List<String> names) {
+        return reads.found(Operation.Range.of(rest).withLimit(1).withView(Operation.View.KEYS_ONLY), level)
+                .thenCompose(found -> {
+                    if (found.keyValues().isEmpty()) return CompletableFuture.completedFuture(names);
+                    String name = found.keyValues().get(0).key().toUtf8().split("/", -1)[1];
+                    names.add(name);
+                    return collectEnvironments(
+                            new KeyRange(Change.all(name).end(), rest.end()),
+                            ReadLevel.atLeast(found.revision()),
+                            names);
+                });
+    }
+
     /** The texts of a change in the order of its edits. */
     CompletableFuture<List<Bytes>> texts(String environment, Change change) {
         List<Bytes> keys = new ArrayList<>();

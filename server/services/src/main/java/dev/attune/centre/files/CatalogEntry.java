@@ -35,7 +35,7 @@ public record CatalogEntry(String description, String owner, boolean strict, boo
     }
 
     /** Returns the key prefix of an environment's applications, or of the environments for an empty name. */
-    public static Bytes folder(String environment) {
+    static Bytes folder(String environment) {
         return SystemKeys.of(environment.isEmpty() ? "catalog/env/" : "catalog/app/" + environment + "/");
     }
 

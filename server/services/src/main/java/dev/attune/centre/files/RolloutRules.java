@@ -4,6 +4,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.GuardTexts;
 import dev.attune.centre.policies.PolicyFiles;
 import dev.attune.centre.policies.PolicyRollout;
+import dev.attune.centre.policies.PolicyTexts;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
@@ -69,6 +70,8 @@ final class RolloutRules {
     /** The policy that the change of a file goes by: the most careful one of those that name a key which it changes. */
     CompletableFuture<Optional<PolicyRollout>> of(FileSnapshot snapshot, Format format, @Nullable Bytes text) {
         Coordinate file = snapshot.file();
+        // A policy file has no keys, and must stay deletable when the policies are too large to load.
+        if (PolicyTexts.isPolicy(file)) return CompletableFuture.completedFuture(Optional.empty());
         // A file that ever had settings may have been public, so other applications may import it.
         return writes.keyspaceClient()
                 .one(

@@ -73,6 +73,18 @@ public final class SettingsService {
         return readSettings(caller, file.environment(), file.application(), range, level);
     }
 
+    /** Fails with {@code TOO_LARGE} if one request cannot hold the file settings of all these applications. */
+    public CompletableFuture<Void> requireReadableSize(
+            Principal caller, String environment, List<String> applications) {
+        caller.require(Permission.KNOWN);
+        return reads.measure(applications.stream()
+                        .map(each -> FileSettings.all(environment, each))
+                        .toList())
+                .thenAccept(bytes -> {
+                    if (bytes > ListLimit.readableBytes()) throw ListLimit.tooLarge(FileSettings.all(environment));
+                });
+    }
+
     private CompletableFuture<Map<String, FileSettings>> readSettings(
             Principal caller, String environment, String application, KeyRange range, ReadLevel level) {
         return reads.range(range, level).thenApply(all -> {
@@ -131,18 +143,17 @@ public final class SettingsService {
         caller.require(List.of(Verb.EDIT, Verb.RELEASE), environment, application, file);
         settings.formatOf(file).requireAllowedFor(file);
         String target = environment + "/" + application + "/" + file;
-        Operation.Put put = Operation.Put.of(FileSettings.key(environment, application, file), settings.encode());
+        Bytes key = FileSettings.key(environment, application, file);
         CompletableFuture<List<Compare>> admitted = caller.rights().allows(Verb.ADMIN, environment, "", "")
                 ? CompletableFuture.completedFuture(List.of())
                 : admit(new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file), settings);
         return CompletableFuture.allOf(
-                        ListLimit.requireRoom(
-                                reads, "file settings of " + environment, FileSettings.all(environment), put),
                         reads.requireFeatureIf(file.contains("/"), ClusterFeature.FOLDERS),
                         reads.requireFeatureIf(
                                 settings.formatOf(file) != Format.of(file), ClusterFeature.DECLARED_FORMATS))
                 .thenCompose(supported -> admitted)
-                .thenCompose(compares -> put(caller, compares, put, "file.settings", target));
+                .thenCompose(compares ->
+                        put(caller, compares, Operation.Put.of(key, settings.encode()), "file.settings", target));
     }
 
     public CompletableFuture<EnvironmentSettings> environment(Principal caller, String environment) {

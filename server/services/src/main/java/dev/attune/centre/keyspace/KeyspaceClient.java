@@ -167,8 +167,13 @@ public final class KeyspaceClient {
         return found;
     }
 
-    /** Runs a transaction, also one that exceeds a command of the log. */
+    /** Runs a transaction, also one that exceeds a command of the log. Applies the {@link ListLimit}. */
     public CompletableFuture<Done> run(Operation.Txn txn) {
+        return ListLimit.requireRoom(this, txn.then()).thenCompose(fits -> runWithoutListLimit(txn));
+    }
+
+    /** Runs a transaction that a full list must not block, because an operator needs it to clean up or because it was admitted earlier. */
+    public CompletableFuture<Done> runWithoutListLimit(Operation.Txn txn) {
         return TxnWriter.write(keyspace, txn).thenApply(result -> {
             OperationResult.Txn done = (OperationResult.Txn) present(result);
             return new Done(done.succeeded(), result.revision(), done.results());

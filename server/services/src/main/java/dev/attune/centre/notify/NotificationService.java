@@ -9,7 +9,6 @@ import dev.attune.api.notify.DeliveryResponse;
 import dev.attune.api.notify.SavedChannelResponse;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.KeyspaceClient;
-import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.notify.channel.Channel;
 import dev.attune.centre.notify.channel.DestinationList;
@@ -131,18 +130,16 @@ public final class NotificationService {
                                 channel.destination()
                                         + " is not a permitted destination. An administrator of the cluster can run: attune notify allow "
                                         + channel.destination());
-                    Operation.Put put = Operation.Put.of(key, Records.write(channel));
-                    return ListLimit.requireRoom(keys, "channels", NotificationKeys.CHANNELS, put)
-                            .thenCompose(fits -> write(
+                    return write(
                                     Compare.modRevisionIs(
                                             key,
                                             stored.map(KeyValue::modRevision).orElse(0L)),
-                                    put,
+                                    Operation.Put.of(key, Records.write(channel)),
                                     audit.record(
                                             caller.name(),
                                             "notify.set",
                                             environment + "/" + name,
-                                            channel.type() + " " + channel.destination())))
+                                            channel.type() + " " + channel.destination()))
                             .thenApply(done ->
                                     new SavedChannelResponse(describe(channel, permitted), update.generatedKey()));
                 }));

@@ -16,12 +16,14 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.record.RolloutRecord;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -68,22 +70,34 @@ public final class OverviewService {
     /** What this node knows of the cluster, and what waits in each environment. */
     public CompletableFuture<Seen> of(Principal caller) {
         caller.require(Permission.KNOWN);
-        return sources.files.environments(caller, ReadLevel.LINEARIZABLE).thenCompose(found -> {
-            LatestRollouts latest = new LatestRollouts();
-            ChangeListLimit limit = new ChangeListLimit();
-            List<CompletableFuture<InEnvironment>> all = new ArrayList<>();
-            CompletableFuture<?> turn = CompletableFuture.completedFuture(null);
-            for (String name : found.names()) {
-                // One environment's records at a time, to limit memory use. Waiting for other nodes overlaps.
-                CompletableFuture<OpenRecords> open =
-                        turn.thenCompose(earlier -> readOpen(caller, name, latest, limit));
-                all.add(open.thenCompose(records -> in(caller, name, records)));
-                turn = open;
-            }
-            return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
-                    .thenApply(done -> new Seen(
-                            health(), all.stream().map(CompletableFuture::join).toList(), latest.toList()));
-        });
+        return sources.files.environments(caller, ReadLevel.LINEARIZABLE).thenCompose(found -> sources.changes
+                .listEnvironments(caller)
+                .thenCompose(withChanges -> collect(caller, Set.copyOf(found.names()), withChanges)));
+    }
+
+    private CompletableFuture<Seen> collect(Principal caller, Set<String> existing, List<String> withChanges) {
+        // The first change of an environment waits for review before the environment has a release.
+        Set<String> names = new TreeSet<>(existing);
+        names.addAll(withChanges);
+        LatestRollouts latest = new LatestRollouts();
+        ChangeListLimit limit = new ChangeListLimit();
+        List<CompletableFuture<InEnvironment>> all = new ArrayList<>();
+        CompletableFuture<?> turn = CompletableFuture.completedFuture(null);
+        for (String name : names) {
+            // One environment's records at a time, to limit memory use. Waiting for other nodes overlaps.
+            CompletableFuture<OpenRecords> open = turn.thenCompose(earlier -> readOpen(caller, name, latest, limit));
+            all.add(open.thenCompose(records -> in(caller, name, records)));
+            turn = open;
+        }
+        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                .thenApply(done -> new Seen(
+                        health(),
+                        all.stream()
+                                .map(CompletableFuture::join)
+                                .filter(each -> existing.contains(each.name())
+                                        || !each.changes().isEmpty())
+                                .toList(),
+                        latest.toList()));
     }
 
     private Health health() {
@@ -113,14 +127,14 @@ public final class OverviewService {
 
     private CompletableFuture<InEnvironment> in(Principal caller, String name, OpenRecords open) {
         var applications = sources.files.applications(caller, name, ReadLevel.LINEARIZABLE);
-        var rules = sources.settings.environment(caller, name);
+        var approvals = sources.settings.environment(caller, name).thenApply(EnvironmentSettings::approvals);
         var policies = sources.proposals.waiting(caller, name);
         var rejections = rejections(caller, name);
-        return CompletableFuture.allOf(applications, rules, policies, rejections)
+        return CompletableFuture.allOf(applications, approvals, policies, rejections)
                 .thenApply(done -> new InEnvironment(
                         name,
                         applications.join().names(),
-                        rules.join().approvals(),
+                        approvals.join(),
                         open.rollouts,
                         open.changes,
                         policies.join(),

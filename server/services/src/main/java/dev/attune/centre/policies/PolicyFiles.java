@@ -51,7 +51,8 @@ public final class PolicyFiles {
             for (KeyValue each : notes) files.add(PolicyTexts.source(each.key()));
             if (files.isEmpty()) return CompletableFuture.completedFuture(List.of());
             return reads.keys(files.stream().map(FileKeys::pointer).toList(), level)
-                    .thenCompose(pointers -> all(files, pointers));
+                    .thenCompose(pointers -> PolicySizeLimit.requireLoadable(reads, files, pointers)
+                            .thenCompose(fits -> all(files, pointers)));
         });
     }
 

@@ -48,9 +48,10 @@ public final class ReleaseRetention {
 
     /** Every environment. */
     public CompletableFuture<Void> run() {
-        return reads.range(EnvironmentSettings.all(), ReadLevel.LINEARIZABLE).thenCompose(found -> {
+        Operation.Range keys = Operation.Range.of(EnvironmentSettings.all()).withView(Operation.View.KEYS_ONLY);
+        return reads.found(keys, ReadLevel.LINEARIZABLE).thenCompose(found -> {
             CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
-            for (KeyValue each : found)
+            for (KeyValue each : found.keyValues())
                 chain = chain.thenCompose(done -> run(EnvironmentSettings.environmentOf(each.key())))
                         .thenAccept(removed -> {});
             return chain;

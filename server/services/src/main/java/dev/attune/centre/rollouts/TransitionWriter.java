@@ -13,6 +13,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -24,6 +25,7 @@ import dev.attune.rollout.coordinate.PointerMove;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
@@ -85,6 +87,25 @@ final class TransitionWriter {
      * @param who whom the audit record names
      */
     CompletableFuture<KeyspaceClient.Done> carryOut(Rollout rollout, Transition transition, String who) {
+        return write(rollout, transition, who).exceptionallyCompose(failure -> explainWait(rollout, failure)
+                .thenCompose(done -> CompletableFuture.failedFuture(failure)));
+    }
+
+    /** Stores why a rollout cannot start. Writes no audit record, because a full key index accepts only existing keys. */
+    private CompletableFuture<Void> explainWait(Rollout rollout, Throwable failure) {
+        RolloutRecord record = rollout.record();
+        if (!(Problems.unwrap(failure) instanceof AttuneException refusal)
+                || refusal.code() != ErrorCode.NO_SPACE
+                || (record.phase() != Phase.PENDING && record.phase() != Phase.QUEUED)
+                || !record.reason().isEmpty()) return CompletableFuture.completedFuture(null);
+        String reason = "waiting for free space: " + refusal.getMessage();
+        RolloutRecord next = new RolloutRecord(
+                record.number(), record.plan(), record.at(), record.paused(), reason, record.targets(), record.times());
+        return reads.run(new Transition.Move(next, List.of(), false).txn(rollout, List.of()))
+                .thenAccept(done -> {});
+    }
+
+    private CompletableFuture<KeyspaceClient.Done> write(Rollout rollout, Transition transition, String who) {
         if (transition instanceof Transition.Mark mark) return mark(mark.txns(rollout, Transition.CHANGES_MAX));
         Transition.Move move = (Transition.Move) transition;
         RolloutRecord next = move.next();
@@ -101,7 +122,7 @@ final class TransitionWriter {
                     all.add(new Transition.Part(List.of(), records));
                     return move.txn(rollout, all);
                 })
-                .thenCompose(reads::run)
+                .thenCompose(reads::runWithoutListLimit)
                 .thenApply(done -> {
                     if (done.succeeded()) told(rollout.record(), next);
                     return done;

@@ -62,15 +62,24 @@ public final class EnvironmentExporter {
                     all.put(each.file(), each.pointer());
                     return CompletableFuture.completedFuture(all.size() <= FILES_MAX);
                 })
-                .thenApply(whole -> {
+                .thenCompose(whole -> {
                     if (!whole)
                         throw new AttuneException(
                                 ErrorCode.TOO_LARGE,
                                 "files: more than " + FILES_MAX
                                         + " in one export (expected: one application at a time, by 'app')");
-                    return Reply.download("application/zip", out -> write(caller, wish, all, out))
-                            .header("Attune-Files", Integer.toString(all.size()));
-                });
+                    if (!wish.whole) return CompletableFuture.<Void>completedFuture(null);
+                    // Once the download has begun, a failure can only close the connection.
+                    return settings.requireReadableSize(
+                            caller,
+                            wish.environment,
+                            all.keySet().stream()
+                                    .map(Coordinate::application)
+                                    .distinct()
+                                    .toList());
+                })
+                .thenApply(fits -> Reply.download("application/zip", out -> write(caller, wish, all, out))
+                        .header("Attune-Files", Integer.toString(all.size())));
     }
 
     /** On its own thread, which may wait; holds one text at a time. */

@@ -359,6 +359,10 @@ final class ServicesTest {
                 "SettingsService.watchName/4",
                 Permission.KNOWN,
                 by -> settings.watchName(by, "prod", "unused", (file, changed, revision) -> {}));
+        matrix.row(
+                "SettingsService.requireReadableSize/3",
+                Permission.KNOWN,
+                by -> settings.requireReadableSize(by, "prod", List.of()));
         matrix.row("SettingsService.files/4", Permission.KNOWN, by -> settings.files(by, "prod", "orders", NOW));
         matrix.row(
                 "SettingsService.put/5",
@@ -478,6 +482,7 @@ final class ServicesTest {
         matrix.row("ChangeService.scan/4", Set.of(Verb.READ), by -> changes.scan(by, "prod", "", each -> true));
         ChangeService.Wish all = new ChangeService.Wish(Set.of(), "", 10);
         matrix.row("ChangeService.list/3", Set.of(Verb.READ), by -> changes.list(by, "prod", all));
+        matrix.row("ChangeService.listEnvironments/1", Permission.KNOWN, changes::listEnvironments);
         matrix.row("ChangeService.get/3", Set.of(Verb.READ), by -> changes.get(by, "prod", "c"));
         matrix.row("ChangeService.texts/3", Set.of(Verb.READ), by -> changes.texts(by, "prod", "c"));
         matrix.row("ChangeService.submit/3", Set.of(Verb.EDIT), by -> changes.submit(by, "prod", "c"));

@@ -8,6 +8,7 @@ import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TuningSnapshot;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.policies.PolicySizeLimit;
 import dev.attune.consensus.LogStatus;
 import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
@@ -17,6 +18,7 @@ import dev.attune.tuning.signal.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +38,7 @@ public final class TuningHost {
     private final TermFence fence;
     private final Map<PolicyId, Long> retryMillis = new ConcurrentHashMap<>();
     private final Supplier<LogStatus> status;
+    private volatile Set<Coordinate> loggedAsSkipped = Set.of();
 
     public TuningHost(TuningServices services, Supplier<LogStatus> status) {
         this.services = services;
@@ -60,6 +63,11 @@ public final class TuningHost {
     }
 
     private CompletableFuture<Void> applications(TuningSnapshot survey, LeaderTerm leadership) {
+        Set<Coordinate> skipped = survey.skipped();
+        for (Coordinate file : skipped)
+            if (!loggedAsSkipped.contains(file))
+                LOG.warn("event=policy-file-skipped reason=\"{}\"", PolicySizeLimit.describeSkipped(file));
+        loggedAsSkipped = skipped;
         retryMillis.values().removeIf(due -> due <= services.clock().millis());
         Map<PolicyId, PolicyState> running = new TreeMap<>();
         CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);

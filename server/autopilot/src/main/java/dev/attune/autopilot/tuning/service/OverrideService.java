@@ -11,7 +11,6 @@ import dev.attune.autopilot.tuning.state.TransactionBuilder;
 import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.files.FileService;
-import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -77,14 +76,11 @@ public final class OverrideService {
         requireKey(key);
         ManualOverride hold = hold(caller, seconds, why);
         String place = file.environment() + "/" + file.application();
-        Operation.Put put = Operation.Put.of(TuneKeys.pin(file.environment(), file.application(), key), hold.encode());
         TransactionBuilder transaction = new TransactionBuilder()
-                .write(put)
+                .put(TuneKeys.pin(file.environment(), file.application(), key), hold.encode())
                 .write(services.audit().record(hold.by(), "tune.pin", place + " " + key, hold.words()));
         // The pin first, so that no policy moves the key in between.
-        CompletableFuture<Void> pinned = ListLimit.requireRoom(
-                        services.reads(), "pins and policy states", TuneKeys.all(), put)
-                .thenCompose(fits -> done(transaction));
+        CompletableFuture<Void> pinned = done(transaction);
         if (value.isEmpty()) return pinned.thenApply(done -> new Pinned(hold, 0));
         return pinned.thenCompose(done -> files.set(caller, file, key, value.get(), Edit.because(why)))
                 .thenApply(published -> new Pinned(hold, published.release().number()));

@@ -18,6 +18,7 @@ import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.InstanceReader;
 import dev.attune.centre.policies.PolicyCache;
+import dev.attune.centre.policies.PolicySizeLimit;
 import dev.attune.config.format.Documents;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
@@ -85,6 +86,7 @@ public final class PolicyQueryService {
             for (List<Coordinate> each : survey.sources().values())
                 if (each.get(0).environment().equals(environment))
                     chain = chain.thenCompose(done -> AppPolicies.read(reads, instances, shelf, survey, each))
+                            .thenApply(app -> apps.isEmpty() ? app : app.withRulesOf(apps.get(0)))
                             .thenAccept(apps::add);
             return chain.thenApply(
                     done -> apps.stream().map(each -> each.seenBy(caller)).toList());
@@ -103,7 +105,13 @@ public final class PolicyQueryService {
             List<Coordinate> sources = survey.sources().get(id.environment() + "/" + id.application());
             if (sources == null) throw absent(id);
             return AppPolicies.read(reads, instances, shelf, survey, sources).thenApply(app -> {
-                LoadedPolicy policy = app.find(id.name()).orElseThrow(() -> absent(id));
+                LoadedPolicy policy = app.find(id.name()).orElseThrow(() -> sources.stream()
+                        .filter(file ->
+                                survey.isSkipped(file) && caller.rights().allows(Verb.READ, file))
+                        .findFirst()
+                        .map(file -> new AttuneException(
+                                ErrorCode.FAILED_PRECONDITION, PolicySizeLimit.describeSkipped(file)))
+                        .orElseGet(() -> absent(id)));
                 caller.require(policy.file(), Verb.READ);
                 caller.require(policy.target(), verb);
                 int perHour = policy.spec().rhythm().changesPerHour();

@@ -6,6 +6,7 @@ import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.InstanceReader;
 import dev.attune.centre.policies.PolicyCache;
+import dev.attune.centre.policies.PolicySizeLimit;
 import dev.attune.config.release.Pointer;
 import dev.attune.model.config.Coordinate;
 import dev.attune.tuning.policy.Policy;
@@ -40,6 +41,10 @@ public record AppPolicies(
                     for (Coordinate file : sources) {
                         Optional<Pointer> pointer = view.present(file);
                         if (pointer.isEmpty()) continue;
+                        if (survey.isSkipped(file)) {
+                            chain = chain.thenRun(() -> found.problems.add(PolicySizeLimit.describeSkipped(file)));
+                            continue;
+                        }
                         chain = chain.thenCompose(
                                         done -> shelf.page(file, pointer.get().stable()))
                                 .thenAccept(page -> found.add(file, page));
@@ -68,6 +73,18 @@ public record AppPolicies(
                 .toList();
         boolean everything = caller.rights().allowsAll(Verb.READ, view.environment(), view.application());
         return new AppPolicies(survey, view, seen, all, everything ? problems : List.of());
+    }
+
+    /** Returns a copy that shares the environment settings of another application. Freeze reasons can make them large. */
+    public AppPolicies withRulesOf(AppPolicies other) {
+        AppView shared = new AppView(
+                view.environment(),
+                view.application(),
+                view.pointers(),
+                other.view.rules(),
+                view.instances(),
+                view.unknown());
+        return new AppPolicies(survey, shared, tuning, all, problems);
     }
 
     public Optional<LoadedPolicy> find(String name) {

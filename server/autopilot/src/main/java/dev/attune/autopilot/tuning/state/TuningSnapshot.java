@@ -2,18 +2,20 @@ package dev.attune.autopilot.tuning.state;
 
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.policies.PolicySizeLimit;
 import dev.attune.centre.policies.PolicyTexts;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.model.kv.Operation;
 import dev.attune.model.wire.Decoder;
 import dev.attune.tuning.guard.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -21,14 +23,30 @@ import java.util.concurrent.CompletableFuture;
 /** Everything under {@link TuneKeys#all} at one revision, and how it is compared in transactions that rest on it. */
 public final class TuningSnapshot {
     private final SortedMap<Bytes, KeyValue> found = new TreeMap<>();
+    private final Set<Coordinate> skipped;
 
-    private TuningSnapshot(List<KeyValue> all) {
+    private TuningSnapshot(List<KeyValue> all, Set<Coordinate> skipped) {
+        this.skipped = skipped;
         for (KeyValue each : all) found.put(each.key(), each);
     }
 
     public static CompletableFuture<TuningSnapshot> read(KeyspaceClient reads, ReadLevel level) {
-        return reads.found(Operation.Range.of(TuneKeys.all()), level)
-                .thenApply(read -> new TuningSnapshot(read.keyValues()));
+        KeyRange sources = PolicyTexts.sources();
+        return reads.range(TuneKeys.all(), level).thenCompose(all -> PolicySizeLimit.findSkipped(
+                        reads,
+                        all.stream()
+                                .filter(each -> sources.contains(each.key()))
+                                .toList())
+                .thenApply(skipped -> new TuningSnapshot(all, skipped)));
+    }
+
+    /** Returns whether the {@link PolicySizeLimit} keeps the tuning policies of a file from running. */
+    public boolean isSkipped(Coordinate file) {
+        return skipped.contains(file);
+    }
+
+    public Set<Coordinate> skipped() {
+        return Set.copyOf(skipped);
     }
 
     public Optional<KeyValue> find(Bytes key) {

@@ -26,7 +26,7 @@ public final class NotificationKeys {
     public static final Bytes DESTINATIONS = SystemKeys.of("notify/destinations");
 
     static final Bytes CURSOR = SystemKeys.of("notify/cursor");
-    public static final KeyRange CHANNELS = prefix("channel/");
+    static final KeyRange CHANNELS = prefix("channel/");
     static final KeyRange QUEUES = prefix("queue/");
 
     private NotificationKeys() {}

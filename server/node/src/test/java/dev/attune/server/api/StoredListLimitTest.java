@@ -1,0 +1,235 @@
+package dev.attune.server.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.config.format.ParseMeter;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Lists that a node reads as a whole stay readable, and can be cleaned up if they were written with a larger heap. */
+final class StoredListLimitTest extends SharedNodeFixture {
+    // Lists are readable up to 16 KiB.
+    private static final long SMALL_HEAP = 64 << 10;
+    private static final long LARGE_HEAP = 1 << 30;
+    private static final String TEXT = "x".repeat(120);
+    private static final String TAGS = "'tags': [" + join(50, "'#" + TEXT + "'") + "]";
+
+    private final RecordingMemory memory = new RecordingMemory();
+
+    @BeforeEach
+    void install() {
+        memory.heapBytes = LARGE_HEAP;
+        ParseMeter.install(memory);
+    }
+
+    @AfterEach
+    void uninstall() {
+        ParseMeter.uninstall(memory);
+    }
+
+    static Stream<Arguments> lists() {
+        String grants = "'grants': ["
+                + join(20, "{'environment': '#" + TEXT + "', 'application': 'a', 'file': 'f', 'verbs': ['read']}")
+                + "]";
+        String description = "{'description': '" + TEXT.repeat(8) + "', 'owner': '" + TEXT.repeat(8) + "'}";
+        String freeze = "{'freezes': [{'from': '2020-01-01T00:00:00Z', 'to': '2020-01-02T00:00:00Z', 'reason': '"
+                + TEXT.repeat(30) + "'}]}";
+        String channel = "{'type': 'webhook', 'url': 'ORIGIN', 'applications': [" + join(30, "'#" + TEXT + "'") + "]}";
+        String tuning = "pins, kill switches and policy states";
+        String message = "?message=" + TEXT.repeat(4);
+        return Stream.of(
+                arguments("tokens", "POST /tokens", "{'name': 't', 'role': 'scoped', " + grants + "}", "/tokens"),
+                arguments("groups", "PUT /groups/g#", "{" + grants + "}", "/groups"),
+                arguments(
+                        "notification channels",
+                        "PUT /envs/quiet/notifications/channels/c#",
+                        channel,
+                        "/envs/quiet/notifications/channels"),
+                arguments(
+                        "file settings",
+                        "PUT /envs/e/apps/a/files/#.txt/settings",
+                        "{" + TAGS + "}",
+                        "/envs/e/export?settings=true"),
+                arguments("environment settings", "PUT /envs/f#/settings", freeze, ""),
+                arguments(
+                        "metric settings",
+                        "PUT /envs/e/apps/a#/signals/settings",
+                        "{'keep': [" + join(30, "'m#" + TEXT + "'") + "]}",
+                        ""),
+                arguments("environment descriptions", "PUT /envs/d#", description, "/envs"),
+                arguments("application descriptions", "PUT /envs/e/apps/d#", description, "/envs/e/apps"),
+                arguments(
+                        "paths of managed files",
+                        "POST /envs/e/sources/git",
+                        "{'adopt': [{'path': 'a/default/#.txt', 'origin': '" + TEXT.repeat(8)
+                                + "'}], 'forget': [], 'keepChanges': []}",
+                        "/envs/e/sources/git"),
+                arguments(tuning, "PUT /envs/e/apps/a/tune/pins/k#" + message, "", "/envs/e/tune"),
+                // The pins above have filled the list, but have left space for kill switches.
+                arguments(tuning, "PUT /envs/e/apps/a#/tune/kill-switch" + message, "", "/envs/e/tune"));
+    }
+
+    @BeforeAll
+    void createEnvironment() throws Exception {
+        ok("PUT /envs/e/apps/a/files/a.txt", "1");
+        ok("POST /notifications/destinations", "{'destinations': ['ORIGIN']}");
+    }
+
+    @ParameterizedTest(name = "{index}: {0}")
+    @MethodSource("lists")
+    void fullList_refusesAdditions_andStaysReadable(String name, String write, String body, String list)
+            throws Exception {
+        memory.heapBytes = SMALL_HEAP;
+        HttpResponse<String> response;
+        int count = 0;
+        do response = send(number(write, count), number(body, count));
+        while (response.statusCode() < 300 && ++count < 30);
+
+        assertThat(response.body()).contains("FAILED_PRECONDITION", "The stored " + name + " have reached");
+        assertThat(count).isPositive();
+        if (!list.isEmpty()) assertThat(send("GET " + list, "").statusCode()).isEqualTo(200);
+
+        memory.heapBytes = SMALL_HEAP / 4;
+        if (write.startsWith("PUT")) ok(number(write, 0), number(body, 0));
+    }
+
+    @Test
+    void listAboveTheReadLimit_isNamed_andCanBeCleanedUp() throws Exception {
+        String env = "/envs/large";
+        String file = env + "/apps/a/files/#.txt";
+        ok("PUT " + number(file, 0), "1");
+        // Reads of up to 128 KiB are never refused.
+        for (int i = 0; i < 3; i++)
+            ok(
+                    "PUT " + number(file, i) + "/settings",
+                    "{'environmentKeys': [" + join(250, "'#" + TEXT + TEXT + "'") + "]}");
+        ok(
+                "POST " + env + "/sources/git",
+                "{'forget': [], 'keepChanges': [], 'adopt': ["
+                        + join(150, "{'path': 'a/default/#.txt', 'origin': '" + TEXT.repeat(8) + "'}") + "]}");
+        memory.heapBytes = SMALL_HEAP;
+
+        assertThat(send("GET " + env + "/export?settings=true", "").body())
+                .contains("TOO_LARGE", "The stored file settings exceed");
+        assertThat(send("GET " + env + "/sources/git", "").body())
+                .contains("TOO_LARGE", "The stored paths of managed files exceed");
+
+        for (int i = 0; i < 3; i++) ok("PUT " + number(file, i) + "/settings", "{'environmentKeys': []}");
+        ok(
+                "POST " + env + "/sources/git",
+                "{'adopt': [], 'keepChanges': [], 'forget': [" + join(150, "'a/default/#.txt'") + "]}");
+        assertThat(send("GET " + env + "/export?settings=true", "").statusCode())
+                .isEqualTo(200);
+        ok("GET " + env + "/sources/git", "");
+    }
+
+    @Test
+    void settingsInAChange_areLimited_whenItIsReleasedOrRolledOut() throws Exception {
+        String change = submitForReview(
+                "reviewed",
+                join(3, "{'path': 'a/default/#.txt', 'base64': 'MQ==', 'settings': {'public': true, " + TAGS + "}}"));
+        assertThat(node.call("POST", "/api/v1" + change + "/approve", node.token("publisher"), "")
+                        .body())
+                .contains("APPROVED");
+        memory.heapBytes = SMALL_HEAP;
+
+        assertThat(send("POST " + change + "/rollout", "{'strategy': 'immediate'}")
+                        .body())
+                .contains("The stored file settings have reached");
+        assertThat(send("POST " + change + "/release", "").body()).contains("The stored file settings have reached");
+
+        memory.heapBytes = LARGE_HEAP;
+        ok("POST " + change + "/release", "");
+    }
+
+    @Test
+    void sourceWhoseChangesAreTooLargeToList_canBeReadAndCleanedUp() throws Exception {
+        for (String app : List.of("a", "b"))
+            submitForReview("busy", join(25, "{'path': '" + app + "/default/#.txt', 'base64': 'MQ=='}"));
+        memory.heapBytes = SMALL_HEAP;
+
+        assertThat(send("GET /envs/busy/changes", "").body()).contains("TOO_LARGE", "These changes name more than");
+        assertThat(ok("GET /envs/busy/sources/git", "").path("changes")).hasSize(2);
+        ok("POST /envs/busy/sources/git", "{'adopt': [], 'forget': [], 'keepChanges': []}");
+        assertThat(ok("GET /envs/busy/sources/git", "").path("changes")).isEmpty();
+    }
+
+    @Test
+    void overview_showsAnEnvironmentWithoutReleases_whileItsChangeIsOpen() throws Exception {
+        String change = submitForReview("unreleased", "{'path': 'a/default/a.txt', 'base64': 'MQ=='}");
+        assertThat(ok("GET /attention", "").toString())
+                .contains("unreleased", change.substring(change.lastIndexOf('/') + 1));
+
+        ok("POST /envs/unreleased/sources/git", "{'adopt': [], 'forget': [], 'keepChanges': []}");
+        assertThat(ok("GET /attention", "").toString()).doesNotContain("unreleased");
+    }
+
+    @Test
+    void storedPoliciesAboveTheLimit_areReportedAsNotRunning_andCanBeDeleted() throws Exception {
+        String app = "/envs/tuned/apps/a";
+        ok("PUT " + app + "/files/application.yaml", "k: 1");
+        for (String name : List.of("old", "new"))
+            ok(
+                    "PUT " + app + "/files/" + name + ".policy",
+                    "kind: TuningPolicy\nmetadata: {name: " + name + ", app: a}\n"
+                            + "spec: {key: k, envelope: [1, 9], steps: {when: 'avg(m, 30s) > 1', set: 2}}\n#"
+                            + "x".repeat(25_000));
+        memory.heapBytes = 8 << 20;
+
+        JsonNode list = ok("GET /envs/tuned/tune", "");
+        assertThat(list.path("policies")).hasSize(1);
+        assertThat(list.path("problems").toString()).contains("new.policy are not running", "ATTUNE_HEAP");
+        assertThat(send("GET " + app + "/tune/policies/new", "").body()).contains("are not running");
+        assertThat(send("PUT " + app + "/files/application.yaml", "k: 2").body())
+                .contains("TOO_LARGE", "policy files");
+
+        ok("DELETE " + app + "/files/old.policy", "");
+        ok("GET " + app + "/tune/policies/new", "");
+        ok("PUT " + app + "/files/application.yaml", "k: 2");
+    }
+
+    private String submitForReview(String environment, String files) throws Exception {
+        String path = "/envs/" + environment;
+        ok("PUT " + path + "/settings", "{'approvals': 1}");
+        return path + "/changes/"
+                + ok(
+                                "POST " + path + "/sources/git/changes",
+                                "{'message': 'm', 'release': false, 'retry': false, 'files': [" + files + "]}")
+                        .path("id")
+                        .asText();
+    }
+
+    private HttpResponse<String> send(String request, String body) throws Exception {
+        String[] parts = request.split(" ", 2);
+        return call(
+                parts[0],
+                "/api/v1" + parts[1],
+                body.replace('\'', '"').replace("ORIGIN", "http://127.0.0.1:" + node.port()));
+    }
+
+    private JsonNode ok(String request, String body) throws Exception {
+        HttpResponse<String> response = send(request, body);
+        assertThat(response.statusCode()).as("%s: %s", request, response.body()).isBetween(200, 299);
+        return json(response);
+    }
+
+    private static String number(String template, int number) {
+        return template.replace("#", Integer.toString(number));
+    }
+
+    private static String join(int count, String template) {
+        return IntStream.range(0, count).mapToObj(i -> number(template, i)).collect(Collectors.joining(","));
+    }
+}

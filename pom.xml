@@ -377,6 +377,14 @@
       </properties>
     </profile>
     <profile>
+      <!-- The class path of the compiler checks, which .ci/run loads once for all modules. -->
+      <id>compiler-checks</id>
+      <dependencies>
+        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+        <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- mvn deploy -Prepository: a Maven repository in target/repository, with sources and Javadoc. -->
       <id>repository</id>
       <properties>

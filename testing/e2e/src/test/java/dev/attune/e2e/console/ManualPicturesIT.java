@@ -142,18 +142,23 @@ class ManualPicturesIT {
         browser.page().emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));
     }
 
-    /** Saves a screenshot of each page in both themes into {@code target/pages}, and checks the page in one theme. */
+    private static void saveBothThemes(Browser browser, String page) {
+        for (ColorScheme theme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
+            useTheme(browser, theme);
+            String name = browser.run("innerWidth").asInt() + "-" + theme + "-" + page.replaceAll("\\W+", "-");
+            browser.picture(Path.of("target", "pages", name + ".jpg"));
+        }
+    }
+
+    /** Checks each page in one theme. */
     private static List<String> inspect(Browser browser, List<String> pages, ColorScheme checked) throws IOException {
         List<String> findings = new ArrayList<>();
+        useTheme(browser, checked);
         for (String page : pages) {
             browser.turnTo(page);
             browser.holds(LOADED);
-            for (ColorScheme theme :
-                    List.of(checked == ColorScheme.DARK ? ColorScheme.LIGHT : ColorScheme.DARK, checked)) {
-                useTheme(browser, theme);
-                String name = browser.run("innerWidth").asInt() + "-" + theme + "-" + page.replaceAll("\\W+", "-");
-                browser.picture(Path.of("target", "pages", name + ".jpg"));
-            }
+            if (UPDATE) saveBothThemes(browser, page);
+            useTheme(browser, checked);
             Stream.concat(browser.barriers().stream(), browser.troubles().stream())
                     .forEach(finding -> findings.add(page + ": " + finding));
             if (browser.run("document.documentElement.scrollWidth > innerWidth").asBoolean())

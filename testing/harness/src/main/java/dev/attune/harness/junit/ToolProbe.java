@@ -56,7 +56,12 @@ public final class ToolProbe {
     private static List<String> listBrowsers() {
         String configured = System.getenv("ATTUNE_BROWSER");
         return configured == null || configured.isBlank()
-                ? List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
+                ? List.of(
+                        "chromium-headless-shell",
+                        "chromium",
+                        "chromium-browser",
+                        "google-chrome",
+                        "google-chrome-stable")
                 : List.of(configured);
     }
 

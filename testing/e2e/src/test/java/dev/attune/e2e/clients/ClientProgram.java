@@ -69,7 +69,7 @@ final class ClientProgram implements AutoCloseable {
             }
             if (over || System.nanoTime() > until)
                 throw new TimeoutException("\"" + text + "\" did not come; its output:\n" + all);
-            TimeUnit.MILLISECONDS.sleep(20);
+            TimeUnit.MILLISECONDS.sleep(100);
         }
     }
 

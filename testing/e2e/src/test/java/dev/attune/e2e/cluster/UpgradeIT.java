@@ -137,6 +137,7 @@ class UpgradeIT {
         private final AtomicBoolean ended = new AtomicBoolean();
         private final Semaphore turn = new Semaphore(1, true);
         private final Thread thread;
+        private volatile int awaited;
 
         Writer(AttuneClient client) {
             thread = new Thread(() -> write(client), "writer");
@@ -161,7 +162,8 @@ class UpgradeIT {
                     // Not repeated: no read may fail.
                     assertThat(client.kv().blocking().get(key)).isPresent();
                     written.incrementAndGet();
-                    Thread.sleep(20);
+                    // Most of the time, a node is starting and needs the CPU.
+                    Thread.sleep(written.get() < awaited ? 0 : 200);
                 }
             } catch (Exception e) {
                 throw new IllegalStateException("write " + written.get(), e);
@@ -178,8 +180,8 @@ class UpgradeIT {
         }
 
         void awaitMore() {
-            int enough = written.get() + 20;
-            await().atMost(READY).until(() -> written.get() >= enough);
+            awaited = written.get() + 20;
+            await().atMost(READY).until(() -> written.get() >= awaited);
         }
 
         int written() {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # `attune` as the pages of the manual call it. What goes on until it is ended has a JVM of its own; everything else is run by
 # one JVM for the whole page, which answers with the exit code added to 200.
-jvm=(-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1)
+jvm=(-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m)
 case ${1:-} in
   server) exec java "${jvm[@]}" $SERVER_JVM -cp "$SERVER_CLASSES" dev.attune.server.ServerMain "${@:2}" ;;
   watch | exec) exec java "${jvm[@]}" $CLI_JVM -cp "$CLI_CLASSES" dev.attune.cli.AttuneCli "$@" ;;

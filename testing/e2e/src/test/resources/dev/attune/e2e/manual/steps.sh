@@ -24,7 +24,7 @@ settled() {
   for each in "${!signs[@]}"; do
     until grep -q -- "${signs[$each]}" "$each.log" || [ -z "${signs[$each]}" ]; do
       alive "$each"
-      sleep 0.1
+      sleep 0.3
     done
     unset "signs[$each]"
   done

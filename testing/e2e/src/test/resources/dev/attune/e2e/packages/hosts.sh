@@ -57,6 +57,8 @@ for n in 1 2 3 4; do
   ssh "host$n" "ip address add 10.78.0.1$n/24 dev eth0; ip link set eth0 up; ip link set lo up
     dpkg --purge attune > /dev/null; mkdir -p /run/systemd/system; rm -f /usr/sbin/policy-rc.d"
   install /tmp/systemctl "$host/root/usr/bin/systemctl"
+  # apt would index these lists for every installation, although it downloads nothing.
+  rm -f "$host"/root/var/lib/apt/lists/*_Packages*
 done
 
 # What a client does meanwhile; none of it may fail.

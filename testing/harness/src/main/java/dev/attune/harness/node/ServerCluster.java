@@ -184,7 +184,7 @@ public final class ServerCluster implements AutoCloseable {
                 String body = server.probe("/api/v1/cluster", token());
                 if (body != null && JSON.readTree(body).path("role").asText().equals("leader")) return server;
             }
-            Thread.sleep(20);
+            Thread.sleep(100);
         }
         throw new TimeoutException("no leader after " + TIMEOUT);
     }

@@ -195,7 +195,7 @@ public final class ServerProcess {
             if (!isAlive()) throw new IllegalStateException(id + " exited with code " + exitCode() + endOfLog());
             if (System.nanoTime() - deadline > 0)
                 throw new TimeoutException(id + " is not ready after " + timeout + endOfLog());
-            Thread.sleep(50);
+            Thread.sleep(200);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.attune.autopilot.signals.IngestResult;
 import dev.attune.autopilot.signals.SignalBatch;
 import dev.attune.autopilot.signals.SignalNode;
 import dev.attune.autopilot.signals.SignalOrigin;
+import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.signal.Measurement;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -41,6 +43,7 @@ public final class Scraper {
     private final MemoryShare memory;
     private final Set<ScrapeTarget> underWay = ConcurrentHashMap.newKeySet();
     private final Map<ScrapeTarget, Long> dueNanos = new HashMap<>();
+    private int skipped;
 
     /**
      * @param signals knows the targets, and takes what they answer
@@ -83,8 +86,12 @@ public final class Scraper {
 
     private List<ScrapeTarget> targets() {
         List<ScrapeTarget> all = new ArrayList<>();
-        for (SignalNode.Exposed each : signals.exposed()) {
-            if (all.size() == TARGETS_MAX) break;
+        List<SignalNode.Exposed> configured = signals.exposed();
+        int skippedNow = Math.max(0, configured.size() - TARGETS_MAX);
+        if (skippedNow > 0 && skippedNow != skipped)
+            LOG.warn("event=scrape-targets-skipped count={} limit={}", skippedNow, TARGETS_MAX);
+        skipped = skippedNow;
+        for (SignalNode.Exposed each : selectWithinLimit(configured)) {
             try {
                 all.add(new ScrapeTarget(each.scope(), each.instance(), URI.create(each.address())));
             } catch (IllegalArgumentException e) {
@@ -92,6 +99,17 @@ public final class Scraper {
             }
         }
         return all;
+    }
+
+    /** Above the limit, the applications with the most targets lose some. */
+    static List<SignalNode.Exposed> selectWithinLimit(List<SignalNode.Exposed> configured) {
+        if (configured.size() <= TARGETS_MAX) return configured;
+        Map<SignalScope, Integer> counts = new HashMap<>();
+        Map<Integer, List<SignalNode.Exposed>> byRank = new TreeMap<>();
+        for (SignalNode.Exposed each : configured)
+            byRank.computeIfAbsent(counts.merge(each.scope(), 1, Integer::sum), rank -> new ArrayList<>())
+                    .add(each);
+        return byRank.values().stream().flatMap(List::stream).limit(TARGETS_MAX).toList();
     }
 
     private void visit(ScrapeTarget target) {

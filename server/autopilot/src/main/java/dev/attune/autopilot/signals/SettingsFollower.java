@@ -3,11 +3,16 @@ package dev.attune.autopilot.signals;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.Json;
+import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.tuning.signal.Selector;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,11 +23,19 @@ final class SettingsFollower {
 
     private final KeyspaceClient reads;
     private final LeaderSignalStore signals;
+    private final Executor workers;
+    private final AtomicBoolean reading = new AtomicBoolean();
+    // Used by one read at a time.
+    private Map<SignalScope, ParsedSettings> parsed = Map.of();
+    private boolean failing;
     private volatile Map<SignalScope, SignalSettings> settings = Map.of();
 
-    SettingsFollower(KeyspaceClient reads, LeaderSignalStore signals) {
+    private record ParsedSettings(long revision, SignalSettings settings, List<Selector> selectors) {}
+
+    SettingsFollower(KeyspaceClient reads, LeaderSignalStore signals, Executor workers) {
         this.reads = reads;
         this.signals = signals;
+        this.workers = workers;
     }
 
     Map<SignalScope, SignalSettings> settings() {
@@ -31,16 +44,32 @@ final class SettingsFollower {
 
     /** Reads them anew; a look that fails changes nothing. */
     void look() {
-        reads.range(SignalSettings.all(), ReadLevel.STALE).whenComplete((found, failure) -> {
-            if (failure == null) read(found);
-        });
+        if (!reading.compareAndSet(false, true)) return;
+        // Compiling the label patterns can take seconds.
+        CompletableFuture.completedFuture(SignalSettings.all())
+                .thenCompose(all -> reads.range(all, ReadLevel.STALE))
+                .thenAcceptAsync(this::read, workers)
+                .whenComplete((done, failure) -> {
+                    if (failure != null && !failing)
+                        LOG.warn(
+                                "event=signal-settings-unreadable reason=\"{}\"",
+                                Problems.unwrap(failure).getMessage());
+                    failing = failure != null;
+                    reading.set(false);
+                });
     }
 
     private void read(List<KeyValue> found) {
         Map<SignalScope, SignalSettings> now = new TreeMap<>();
+        Map<SignalScope, ParsedSettings> previous = parsed;
+        parsed = new TreeMap<>();
         for (KeyValue each : found) {
             try {
-                now.put(SignalSettings.scopeOf(each.key()), SignalSettings.of(Json.tree(each.value())));
+                SignalScope scope = SignalSettings.scopeOf(each.key());
+                ParsedSettings known = previous.get(scope);
+                if (known == null || known.revision != each.modRevision()) known = parse(each);
+                parsed.put(scope, known);
+                now.put(scope, known.settings);
             } catch (IllegalArgumentException | AttuneException e) {
                 LOG.warn("event=signal-settings-unreadable key={}", each.key().toUtf8(), e);
             }
@@ -48,7 +77,12 @@ final class SettingsFollower {
         settings.keySet().forEach(scope -> {
             if (!now.containsKey(scope)) signals.want(scope, OWNER, List.of(), List.of());
         });
-        now.forEach((scope, each) -> signals.want(scope, OWNER, each.selectors(), List.of()));
+        parsed.forEach((scope, each) -> signals.want(scope, OWNER, each.selectors(), List.of()));
         settings = now;
+    }
+
+    private static ParsedSettings parse(KeyValue stored) {
+        SignalSettings settings = SignalSettings.of(Json.tree(stored.value()));
+        return new ParsedSettings(stored.modRevision(), settings, settings.selectors());
     }
 }

@@ -82,7 +82,7 @@ public final class SignalNode {
                 dependencies.instances(),
                 left -> signals.left(left, dependencies.clock().millis()));
         answers = new SignalAnswers(this);
-        settings = new SettingsFollower(new KeyspaceClient(dependencies.keyspace()), signals);
+        settings = new SettingsFollower(new KeyspaceClient(dependencies.keyspace()), signals, dependencies.workers());
     }
 
     /** What this node keeps while it leads. */

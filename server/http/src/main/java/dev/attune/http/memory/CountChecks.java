@@ -14,7 +14,7 @@ public final class CountChecks {
 
     // Fewer separators than the limit for keys in a file.
     private static final int SPARSE_SEPARATORS = 49_999;
-    private static final long COUNT_MILLIS = 400;
+    private static final long COUNT_MILLIS = 200;
     private static final String BUSY = "This node is too busy to count keys and lines (limit: " + DECISION_MILLIS
             + " ms to start, " + COUNT_MILLIS + " ms to finish).";
     private static final AtomicInteger COUNTS = new AtomicInteger();

@@ -11,7 +11,8 @@ import java.util.List;
  * @param salt where a share is drawn from when the rule is new
  */
 public record GrayDraft(String name, Audience audience, int position, String salt) {
-    List<GrayRule> laidInto(List<GrayRule> rules, long release) {
+    /** Returns the rules with this one added or replaced. */
+    public List<GrayRule> laidInto(List<GrayRule> rules, long release) {
         List<GrayRule> left = new ArrayList<>(rules);
         int at = -1;
         String drawnFrom = salt;

@@ -3,6 +3,7 @@ package dev.attune.config.release;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Audience;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.wire.Decoder;
@@ -11,6 +12,7 @@ import dev.attune.model.wire.MalformedException;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,7 @@ public record Pointer(
     private static final int FORM = 1;
     private static final int FORM_WITH_RULES = 2;
     private static final int FORM_HELD = 3;
+    private static final Audience NOBODY = new Audience(Set.of(), List.of(), Map.of(), 0);
 
     /** A pointer without gray rules. */
     public Pointer(long stable, long latest, String sha256, String author, long timeMillis, long revision) {
@@ -129,6 +132,26 @@ public record Pointer(
         if (hold != null) hold.write(GrayCodec.write(out, gray));
         else if (!gray.isEmpty()) GrayCodec.write(out, gray);
         return out.toBytes();
+    }
+
+    /**
+     * Returns a copy whose canary rules and rollout select no instance. Their conditions can take a megabyte, so code that retains many
+     * pointers and needs only their releases uses this copy.
+     */
+    public Pointer withoutAudiences() {
+        if (isSameForAll()) return this;
+        List<GrayRule> rules = gray.stream()
+                .map(each -> new GrayRule(each.name(), NOBODY, each.release(), ""))
+                .toList();
+        return new Pointer(
+                stable,
+                latest,
+                sha256,
+                author,
+                timeMillis,
+                revision,
+                rules,
+                hold == null ? null : hold.with(Cohort.NOBODY));
     }
 
     /** Returns the stored size of the canary rules and the rollout lock, which can list thousands of instances. */

@@ -106,6 +106,25 @@ final class StoredListLimitTest extends SharedNodeFixture {
     }
 
     @Test
+    void largeCanaryRules_areLimitedAcrossEnvironments_andSmallOnesStayPossible() throws Exception {
+        String file = "/envs/canary#/apps/a/files/a.txt";
+        String large = "{'text': '2', 'labels': {" + join(20, "'l#': 'v'") + "}}";
+        for (int i = 0; i < 2; i++) ok("PUT " + number(file, i), "1");
+        memory.heapBytes = SMALL_HEAP;
+        String first = number(file, 0) + "/gray/r";
+        String second = number(file, 1) + "/gray/r";
+        ok("PUT " + first, large);
+
+        assertThat(send("PUT " + second, large).body()).contains("The stored canary rules have reached");
+        ok("PUT " + second, "{'text': '2', 'percent': 10}");
+        assertThat(send("PUT " + second, large.replace("'text': '2', ", "")).body())
+                .contains("The stored canary rules have reached");
+        ok("PUT " + first, large);
+        ok("DELETE " + first, "");
+        ok("PUT " + second, large);
+    }
+
+    @Test
     void listAboveTheReadLimit_isNamed_andCanBeCleanedUp() throws Exception {
         String env = "/envs/large";
         String file = env + "/apps/a/files/#.txt";

@@ -110,7 +110,7 @@ final class FilePreparer {
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
                     "One change can replace or delete " + StagedTxn.BYTES_MAX
-                            + " bytes. Apply the files in parts, with --exclude.");
+                            + " bytes. Split the change: use apply with --exclude, or delete some files first.");
         return prepare(desired);
     }
 

@@ -12,6 +12,10 @@ public record FileListing(long revision, List<Entry> files) {
         files = List.copyOf(files);
     }
 
-    /** One file that is there. */
-    public record Entry(Coordinate file, Pointer pointer) {}
+    /** One file, with its pointer {@linkplain Pointer#withoutAudiences without audiences}. */
+    public record Entry(Coordinate file, Pointer pointer) {
+        public Entry {
+            pointer = pointer.withoutAudiences();
+        }
+    }
 }

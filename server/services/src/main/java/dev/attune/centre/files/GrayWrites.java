@@ -18,11 +18,13 @@ final class GrayWrites {
     private final FileWrites writes;
     private final ReleaseGate gate;
     private final FilePlanner planner;
+    private final GrayRuleLimit limit;
 
     GrayWrites(FileWrites writes) {
         this.writes = writes;
         this.gate = writes.gate();
         this.planner = writes.planner();
+        this.limit = new GrayRuleLimit(writes.keyspaceClient(), writes.workers());
     }
 
     /** Releases {@code text} to the instances of a gray rule only. */
@@ -38,7 +40,8 @@ final class GrayWrites {
         Operation record =
                 writes.audit().record(draft.author(), "gray.publish", file + " " + rule.name(), draft.message());
         return gate.admitContent(snapshot, text, PendingFiles.NONE, draft, Clearance.NONE)
-                .thenApply(bound -> planner.gray(file, snapshot.pointer(), text, rule, bound.with(record), draft));
+                .thenApply(bound -> planner.gray(file, snapshot.pointer(), text, rule, bound.with(record), draft))
+                .thenCompose(plan -> limit.check(snapshot, rule, plan));
     }
 
     /** Changes who a gray rule is for. */
@@ -49,7 +52,8 @@ final class GrayWrites {
                         snapshot.present(),
                         rule,
                         writes.auditAttachments(snapshot, draft, "gray.change", rule.name()),
-                        draft)));
+                        draft))
+                .thenCompose(plan -> limit.check(snapshot, rule, plan)));
     }
 
     /** Ends a gray rule. */

@@ -78,6 +78,14 @@ public final class ListLimit {
                         + " bytes (derived from ATTUNE_HEAP). Delete some of them, or raise the heap size.");
     }
 
+    /** Returns the error for a write that would exceed a limit. */
+    public static AttuneException full(String name, long limit) {
+        return new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "The stored " + name + " have reached their limit of " + limit
+                        + " bytes (derived from ATTUNE_HEAP). Delete some of them, or raise the heap size.");
+    }
+
     private static String truncate(Bytes key, int segments) {
         String path = key.toUtf8();
         int end = 0;
@@ -117,11 +125,7 @@ public final class ListLimit {
                 if (each instanceof Operation.Delete delete
                         && list.range.contains(delete.range().start())) replaced.add(delete.range());
             return reads.measure(replaced).thenAccept(freed -> {
-                if (added > freed && total - freed + added > limit)
-                    throw new AttuneException(
-                            ErrorCode.FAILED_PRECONDITION,
-                            "The stored " + list.kind.name + " have reached their limit of " + limit
-                                    + " bytes (derived from ATTUNE_HEAP). Delete some of them, or raise the heap size.");
+                if (added > freed && total - freed + added > limit) throw full(list.kind.name, limit);
             });
         });
     }

@@ -44,7 +44,9 @@ public record AppView(
                         .thenApply(live -> {
                             Map<String, Pointer> pointers = new TreeMap<>();
                             for (KeyValue each : found.keyValues())
-                                pointers.put(FileKeys.parse(each.key()).file().toString(), Pointer.decode(each));
+                                pointers.put(
+                                        FileKeys.parse(each.key()).file().toString(),
+                                        Pointer.decode(each).withoutAudiences());
                             EnvironmentSettings rule = settings.keyValues().isEmpty()
                                     ? EnvironmentSettings.NONE
                                     : EnvironmentSettings.decode(

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,14 @@ public final class Document {
     private final List<Part> parts;
     private final @Nullable Map<String, String> keys;
     private final Supplier<Map<String, JsonNode>> structure;
+    private final Set<String> suppliedSecrets;
     private @Nullable Map<String, JsonNode> trees;
 
     private Document(String file, Format format, Bytes bytes, boolean isNew) {
         this.file = file;
         this.bytes = bytes;
         this.format = format;
+        this.suppliedSecrets = Set.of();
         this.text = format == Format.BINARY && !SecretSyntax.isOneEncryptedValue(bytes) ? "" : Documents.decode(bytes);
         Format syntax = SecretSyntax.isEncryptedFile(text) ? Format.TEXT : format;
         switch (syntax) {
@@ -75,6 +78,17 @@ public final class Document {
         keys = syntax.hasKeys() ? Part.merged(parts) : null;
     }
 
+    private Document(Document parsed, Set<String> suppliedSecrets) {
+        this.file = parsed.file;
+        this.format = parsed.format;
+        this.bytes = parsed.bytes;
+        this.text = parsed.text;
+        this.parts = parsed.parts;
+        this.keys = parsed.keys;
+        this.structure = parsed.structure;
+        this.suppliedSecrets = suppliedSecrets;
+    }
+
     private static Document parse(String file, Format format, Bytes bytes, boolean isNew) {
         if (format.hasKeys()) ParseMeter.admit(bytes.size());
         // Many callers keep only the keys.
@@ -95,7 +109,7 @@ public final class Document {
     private void requireConditions() {
         for (Part each : parts)
             try {
-                each.isFor(java.util.Set.of());
+                each.isFor(Set.of());
             } catch (IllegalArgumentException e) {
                 throw TextPosition.of(text, Math.max(each.start(), text.indexOf("on-profile", each.start())))
                         .invalid("spring.config.activate.on-profile: " + e.getMessage());
@@ -158,6 +172,19 @@ public final class Document {
     /** Returns the same file with another content. */
     public Document withContent(Bytes content) {
         return stored(file, format, content);
+    }
+
+    /** Returns the same content with these {@link #suppliedSecrets}. */
+    public Document withSuppliedSecrets(Set<String> ciphertexts) {
+        return ciphertexts.equals(suppliedSecrets) ? this : new Document(this, ciphertexts);
+    }
+
+    /**
+     * Returns the ciphertexts whose plaintext the caller of the current request sent, or copied with the permission to read it. A schema
+     * may check only these, because its result reveals something about the plaintext. A stored content has none.
+     */
+    public Set<String> suppliedSecrets() {
+        return suppliedSecrets;
     }
 
     /** Returns the format that it was read in. A file that is encrypted as a whole has no keys in any format. */

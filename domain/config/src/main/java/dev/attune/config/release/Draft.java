@@ -12,8 +12,16 @@ import dev.attune.model.config.ReleaseKind;
  * @param rollout number of the rollout that brings the release; {@link #WAITING} for one that has yet to get the file;
  *     0 to make it current at once
  * @param kind of the release when a new text is released
+ * @param mayReadSecrets whether the author is known to have the permission to read the secrets of the file
  */
-public record Draft(String author, String message, long timeMillis, long baseRelease, long rollout, ReleaseKind kind) {
+public record Draft(
+        String author,
+        String message,
+        long timeMillis,
+        long baseRelease,
+        long rollout,
+        ReleaseKind kind,
+        boolean mayReadSecrets) {
     /** Releases whatever is current. */
     public static final long ANY_BASE = -1;
 
@@ -28,6 +36,14 @@ public record Draft(String author, String message, long timeMillis, long baseRel
     /** Of a release that somebody made and a rollout brings. */
     public Draft(String author, String message, long timeMillis, long baseRelease, long rollout) {
         this(author, message, timeMillis, baseRelease, rollout, ReleaseKind.NORMAL);
+    }
+
+    public Draft(String author, String message, long timeMillis, long baseRelease, long rollout, ReleaseKind kind) {
+        this(author, message, timeMillis, baseRelease, rollout, kind, false);
+    }
+
+    public Draft withMayReadSecrets(boolean allowed) {
+        return new Draft(author, message, timeMillis, baseRelease, rollout, kind, allowed);
     }
 
     /** The same, brought by a rollout. */

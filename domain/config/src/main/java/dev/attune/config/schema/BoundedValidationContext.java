@@ -1,11 +1,16 @@
 package dev.attune.config.schema;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.JsonNodePath;
 import com.networknt.schema.JsonSchema;
+import com.networknt.schema.JsonValidator;
 import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.ValidationMessage;
 import com.networknt.schema.result.JsonNodeResults;
 import dev.attune.config.format.InvalidDocumentException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one validation. The library records every subschema that did not match, even in a valid file. Only the keywords
@@ -16,10 +21,12 @@ final class BoundedValidationContext extends ExecutionContext {
     private static final int STEPS_MAX = 20_000_000;
 
     private final JsonNodeResults mismatches;
+    private final @Nullable EncryptedValueSkipper skipper;
     private long steps;
 
-    BoundedValidationContext(JsonSchema schema, boolean usesUnevaluated) {
+    BoundedValidationContext(JsonSchema schema, boolean usesUnevaluated, JsonNode tree) {
         super(schema.createExecutionContext().getExecutionConfig());
+        skipper = EncryptedValueSkipper.containsEncrypted(tree, uncounted -> {}) ? new EncryptedValueSkipper() : null;
         mismatches = new JsonNodeResults() {
             private int count;
 
@@ -40,6 +47,13 @@ final class BoundedValidationContext extends ExecutionContext {
     @Override
     public JsonNodeResults getResults() {
         return mismatches;
+    }
+
+    /** Evaluates one keyword, as far as encrypted values allow. */
+    Set<ValidationMessage> evaluate(JsonValidator keyword, JsonNode node, JsonNode root, JsonNodePath location) {
+        return skipper == null
+                ? keyword.validate(this, node, root, location)
+                : skipper.validate(keyword, this, node, root, location);
     }
 
     /** Counts work, which grows with the number of subschemas times the number of values. */

@@ -18,7 +18,6 @@ import com.networknt.schema.resource.DisallowSchemaLoader;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
-import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.resolve.Imports;
 import dev.attune.model.Bytes;
@@ -30,7 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A JSON Schema (2020-12), ready to check texts. Safe for all threads. */
+/** A JSON Schema (2020-12), ready to check texts. Encrypted values are not checked. Safe for all threads. */
 public final class FileSchema {
     /** The suffix of files that hold schemas and are checked as such. */
     public static final String SUFFIX = ".schema.json";
@@ -100,8 +99,7 @@ public final class FileSchema {
      * @throws InvalidDocumentException naming each key that does not fit and what was expected of it
      */
     public void check(Document document) {
-        Format format = document.format();
-        if (!format.hasKeys()) return;
+        if (document.keys() == null) return;
         SchemaBudget.resetMatchSteps();
         boolean imports = hasImports(document);
         document.trees().forEach((reader, tree) -> {
@@ -115,7 +113,7 @@ public final class FileSchema {
     }
 
     /**
-     * Checks a file merged with the files that it imports. They may have keys that the schema does not list, and their encrypted values are not checked.
+     * Checks a file merged with the files that it imports. They may have keys that the schema does not list.
      *
      * @param layers the file, then its imports in order of precedence
      * @param tolerated an earlier state of the layers, whose violations are not reported; empty for none
@@ -141,7 +139,7 @@ public final class FileSchema {
                 String value = each.getInstanceNode() == null
                         ? ""
                         : each.getInstanceNode().asText();
-                if (UNLISTED.contains(each.getType()) || value.contains(SecretSyntax.ENCRYPTED_START)) continue;
+                if (UNLISTED.contains(each.getType())) continue;
                 if (found.put(List.of(each.getMessage(), value), each) == null)
                     characters += each.getMessage().length();
                 if (characters > COMPARED_CHARACTERS_MAX) {
@@ -166,7 +164,7 @@ public final class FileSchema {
         try {
             return (untyped ? loose : strict)
                     .apply(schema -> new LinkedHashSet<>(
-                            schema.validate(new BoundedValidationContext(schema, usesUnevaluated), tree)));
+                            schema.validate(new BoundedValidationContext(schema, usesUnevaluated, tree), tree)));
         } catch (JsonSchemaException e) {
             throw new InvalidDocumentException(0, 0, "schema: " + firstLine(String.valueOf(e.getMessage())));
         } catch (StackOverflowError e) {

@@ -3,6 +3,7 @@ package dev.attune.config.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.AbstractKeyword;
 import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.FormatKeyword;
 import com.networknt.schema.JsonMetaSchema;
 import com.networknt.schema.JsonNodePath;
 import com.networknt.schema.JsonSchema;
@@ -22,8 +23,9 @@ import java.util.Set;
 /**
  * Limits the violations that a schema keyword retains. The library collects all of them, and 200 alternatives for each of 20,000 list
  * elements make four million. A truncated result is never empty, so the limit does not change whether a file is valid.
+ * It also passes keywords to the {@link EncryptedValueSkipper}.
  */
-record ViolationLimiter(JsonValidator target, int subschemas) implements JsonValidator {
+record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) implements JsonValidator {
     /** Stands for the violations that were dropped. */
     static final ValidationMessage DROPPED = ValidationMessage.builder()
             .type("dropped")
@@ -31,10 +33,12 @@ record ViolationLimiter(JsonValidator target, int subschemas) implements JsonVal
             .messageSupplier(() -> "too many violations to list")
             .build();
 
+    static final int CHARACTERS_PER_STEP = 16;
+
     // One for each key of the largest file.
     private static final int RETAINED_MAX = 50_000;
     private static final int EXAMPLES = 9;
-    private static final int CHARACTERS_PER_STEP = 16;
+
     private static final String RETAINED = "attune.retainedViolations";
     // The keywords that can report several violations.
     private static final Set<String> LIMITED = Set.of(
@@ -59,6 +63,18 @@ record ViolationLimiter(JsonValidator target, int subschemas) implements JsonVal
     static JsonMetaSchema limit(JsonMetaSchema dialect) {
         return JsonMetaSchema.builder(dialect)
                 .keywords(all -> all.replaceAll((name, keyword) -> limit(keyword)))
+                .formatKeywordFactory(formats -> new FormatKeyword(formats) {
+                    @Override
+                    public JsonValidator newValidator(
+                            SchemaLocation location,
+                            JsonNodePath path,
+                            JsonNode node,
+                            JsonSchema parent,
+                            ValidationContext context) {
+                        return new ViolationLimiter(
+                                super.newValidator(location, path, node, parent, context), 0, false);
+                    }
+                })
                 .vocabularyFactory(iri -> new Vocabulary(
                         iri,
                         Vocabularies.getVocabulary(iri).getKeywords().stream()
@@ -68,7 +84,7 @@ record ViolationLimiter(JsonValidator target, int subschemas) implements JsonVal
     }
 
     private static Keyword limit(Keyword keyword) {
-        // The library permits no replacement of this keyword.
+        // The library replaces this keyword only through its own factory.
         if (keyword.getValue().equals("format")) return keyword;
         return new AbstractKeyword(keyword.getValue()) {
             @Override
@@ -81,8 +97,9 @@ record ViolationLimiter(JsonValidator target, int subschemas) implements JsonVal
                     throws Exception {
                 SchemaBudget.countKeyword(node);
                 JsonValidator validator = keyword.newValidator(location, path, node, parent, context);
-                return LIMITED.contains(getValue()) || QUOTING.contains(getValue())
-                        ? new ViolationLimiter(validator, node.size())
+                boolean limited = LIMITED.contains(getValue()) || QUOTING.contains(getValue());
+                return limited || EncryptedValueSkipper.maySkip(getValue(), node)
+                        ? new ViolationLimiter(validator, node.size(), limited)
                         : validator;
             }
         };
@@ -91,15 +108,23 @@ record ViolationLimiter(JsonValidator target, int subschemas) implements JsonVal
     @Override
     public Set<ValidationMessage> validate(
             ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
+        if (!limited) return evaluate(context, node, root, location);
         Map<String, Object> state = context.getCollectorContext().getCollectorMap();
         int earlier = (Integer) state.getOrDefault(RETAINED, 0);
         countSteps(context, 1L + subschemas + node.size());
-        Set<ValidationMessage> found = target.validate(context, node, root, location);
+        Set<ValidationMessage> found = evaluate(context, node, root, location);
         if (!found.isEmpty() && QUOTING.contains(getKeyword())) found = dropArguments(context, found);
         if (!found.isEmpty() && earlier + found.size() > RETAINED_MAX)
             found = truncate(found, earlier < RETAINED_MAX ? EXAMPLES : 0);
         state.put(RETAINED, earlier + found.size());
         return found;
+    }
+
+    private Set<ValidationMessage> evaluate(
+            ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
+        return context instanceof BoundedValidationContext bounded
+                ? bounded.evaluate(target, node, root, location)
+                : target.validate(context, node, root, location);
     }
 
     private static void countSteps(ExecutionContext context, long steps) {

@@ -13,6 +13,7 @@ import dev.attune.centre.files.TunedKey;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.Secrets;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.FileKeys;
@@ -130,7 +131,7 @@ final class FilePreparer {
         Bytes current = stored.current.map(each -> each.release().text()).orElse(Bytes.EMPTY);
         currentBytes += current.size();
         long base = stored.current.map(each -> each.release().number()).orElse(0L);
-        SecretMatcher matcher = new SecretMatcher(secrets, file, caller, stored.managed, given);
+        SecretMatcher matcher = new SecretMatcher(secrets, file, caller, stored.managed);
         BiFunction<DriftState, Bytes, PreparedFile> result = (state, content) -> new PreparedFile(
                 desired,
                 file,
@@ -154,7 +155,7 @@ final class FilePreparer {
                 .filter(each -> each.formatOf(file.file()) == format)
                 .isPresent();
         if (sameFormat && given.equals(current)) return completedFuture(result.apply(DriftState.SAME, given));
-        Bytes declared = matcher.reuse(encrypt(file, format, given), current);
+        Bytes declared = matcher.reuse(encrypt(file, format, given, matcher), current);
         CompletableFuture<List<TunedKey>> tunedKeys =
                 sameFormat ? writes.findTunedKeys(file, level) : completedFuture(List.of());
         return readRelease(file, stored.rollout.map(RolloutLock::release).orElse(0L))
@@ -176,13 +177,15 @@ final class FilePreparer {
                 : FileRequests.checked(() -> Bytes.wrap(Base64.getDecoder().decode(base64)));
     }
 
-    private Bytes encrypt(Coordinate file, Format format, Bytes given) {
-        return writes.encryptSecrets(
+    private Bytes encrypt(Coordinate file, Format format, Bytes given, SecretMatcher matcher) {
+        Document encrypted = writes.encryptSecrets(
                 file,
                 format,
                 format == Format.BINARY && !SecretSyntax.isOneEncryptedValue(given)
                         ? given
-                        : secrets.reencryptFrom(from, file, given, caller.rights()));
+                        : secrets.reencryptFrom(from, file, given, caller.rights(), matcher::addSupplied));
+        encrypted.suppliedSecrets().forEach(matcher::addSupplied);
+        return encrypted.bytes();
     }
 
     private CompletableFuture<Optional<StoredRelease>> readRelease(Coordinate file, long number) {

@@ -51,7 +51,7 @@ record PreparedFile(
     FileBatch.Item toItem() {
         return state == DriftState.DELETED
                 ? new FileBatch.Item.Delete(file, base)
-                : new FileBatch.Item.Put(file, content, base, null, toEdit().settings());
+                : new FileBatch.Item.Put(file, content, base, null, toEdit().settings(), secrets.supplied());
     }
 
     ChangeEdit toEdit() {

@@ -12,6 +12,7 @@ import dev.attune.model.text.TextFile;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,22 +21,30 @@ import java.util.stream.Stream;
 
 /**
  * Recognizes unchanged secrets, although each encryption gives another ciphertext. A match confirms a guess, so a stored secret is
- * compared only if the caller may read it or supplied it.
+ * compared only if the caller may read it or supplied it. Not thread-safe.
  */
 final class SecretMatcher {
     private final Secrets secrets;
     private final Coordinate file;
     private final Principal caller;
-    private final Set<String> supplied;
-    private final Set<String> givenEncrypted;
+    private final Set<String> suppliedEarlier;
+    private final Set<String> supplied = new HashSet<>();
 
-    /** @param given the content as the caller sent it */
-    SecretMatcher(Secrets secrets, Coordinate file, Principal caller, ManagedFile managed, Bytes given) {
+    SecretMatcher(Secrets secrets, Coordinate file, Principal caller, ManagedFile managed) {
         this.secrets = secrets;
         this.file = file;
         this.caller = caller;
-        this.supplied = managed.author().equals(caller.name()) ? Set.copyOf(managed.secrets()) : Set.of();
-        this.givenEncrypted = Set.copyOf(ciphertexts(given));
+        this.suppliedEarlier = managed.author().equals(caller.name()) ? Set.copyOf(managed.secrets()) : Set.of();
+    }
+
+    /** Records a ciphertext whose plaintext the caller supplied in this request, and returns it. */
+    String addSupplied(String ciphertext) {
+        supplied.add(ciphertext);
+        return ciphertext;
+    }
+
+    Set<String> supplied() {
+        return Set.copyOf(supplied);
     }
 
     private static List<String> ciphertexts(Bytes content) {
@@ -44,7 +53,9 @@ final class SecretMatcher {
 
     /** Returns the content with the ciphertexts of a stored content wherever the plaintexts are equal. */
     Bytes reuse(Bytes content, Bytes stored) {
-        if (givenEncrypted.containsAll(ciphertexts(content))) return content;
+        if (supplied.isEmpty()) return content;
+        Set<String> givenEncrypted = new HashSet<>(ciphertexts(content));
+        givenEncrypted.removeAll(supplied);
         Map<Bytes, Deque<String>> byPlaintext = new HashMap<>();
         for (String each : ciphertexts(stored))
             if (!givenEncrypted.contains(each) && (wasSupplied(each) || !Secrets.isMasked(file, each, caller.rights())))
@@ -54,18 +65,19 @@ final class SecretMatcher {
         TextFile decoded = Documents.read(content);
         return decoded.encoded(SecretSyntax.ENCRYPTED
                 .matcher(decoded.text())
-                .replaceAll(match -> givenEncrypted.contains(match.group())
+                .replaceAll(match -> !supplied.contains(match.group())
                         ? match.group()
                         : decrypt(match.group())
                                 .map(byPlaintext::get)
                                 .map(Deque::poll)
+                                .map(this::addSupplied)
                                 .orElse(match.group())));
     }
 
     /** Returns the fingerprints of the secrets in a new and in the current content whose plaintext the caller supplied. */
     List<String> findSupplied(Bytes content, Bytes current) {
         return Stream.concat(
-                        ciphertexts(content).stream().filter(each -> !givenEncrypted.contains(each)),
+                        ciphertexts(content).stream().filter(supplied::contains),
                         ciphertexts(current).stream().filter(this::wasSupplied))
                 .map(ManagedFile::fingerprint)
                 .distinct()
@@ -73,7 +85,7 @@ final class SecretMatcher {
     }
 
     private boolean wasSupplied(String ciphertext) {
-        return supplied.contains(ManagedFile.fingerprint(ciphertext));
+        return suppliedEarlier.contains(ManagedFile.fingerprint(ciphertext));
     }
 
     private Optional<Bytes> decrypt(String ciphertext) {

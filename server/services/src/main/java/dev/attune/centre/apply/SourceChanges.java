@@ -116,7 +116,8 @@ final class SourceChanges {
                         .put(each.file()));
         }
         List<ChangeService.Text> texts = files.stream()
-                .map(each -> new ChangeService.Text(each.toEdit(), each.content()))
+                .map(each -> new ChangeService.Text(
+                        each.toEdit(), each.content(), each.secrets().supplied()))
                 .toList();
         // Checked first, so that a refusal leaves no draft behind.
         return ListLimit.requireRoom(store, records)

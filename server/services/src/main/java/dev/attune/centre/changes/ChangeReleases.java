@@ -66,21 +66,25 @@ final class ChangeReleases {
     }
 
     /** Plans what a draft would release. Fails with the file and the place when a text is not valid. */
-    CompletableFuture<FileBatch.Planned> check(String environment, Change change, List<Bytes> texts) {
-        return batch.plan(items(environment, change, texts), draft(change, "check"));
+    CompletableFuture<FileBatch.Planned> check(String environment, Change change, List<ChangeService.Text> texts) {
+        return batch.plan(
+                texts.stream().map(each -> toItem(environment, change, each)).toList(), draft(change, "check"));
     }
 
     private static List<FileBatch.Item> items(String environment, Change change, List<Bytes> texts) {
         List<FileBatch.Item> items = new ArrayList<>();
-        for (int i = 0; i < change.edits().size(); i++) {
-            ChangeEdit edit = change.edits().get(i);
-            Coordinate file = change.file(environment, edit);
-            items.add(
-                    edit.delete()
-                            ? new FileBatch.Item.Delete(file, edit.base())
-                            : new FileBatch.Item.Put(file, texts.get(i), edit.base(), null, edit.settings()));
-        }
+        for (int i = 0; i < change.edits().size(); i++)
+            items.add(toItem(
+                    environment, change, new ChangeService.Text(change.edits().get(i), texts.get(i))));
         return items;
+    }
+
+    private static FileBatch.Item toItem(String environment, Change change, ChangeService.Text text) {
+        ChangeEdit edit = text.edit();
+        Coordinate file = change.file(environment, edit);
+        return edit.delete()
+                ? new FileBatch.Item.Delete(file, edit.base())
+                : new FileBatch.Item.Put(file, text.text(), edit.base(), null, edit.settings(), text.suppliedSecrets());
     }
 
     private Draft draft(Change change, String who) {

@@ -22,6 +22,7 @@ import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
@@ -36,6 +37,7 @@ import dev.attune.rollout.record.RolloutRecord;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -77,8 +79,18 @@ public final class ChangeService {
         this.comments = new CommentStore(reads, audit, clock);
     }
 
-    /** An edit with its text, empty for one that deletes. */
-    public record Text(ChangeEdit edit, Bytes text) {}
+    /** An edit with its text, empty for one that deletes, and the text's {@link Document#suppliedSecrets}. */
+    public record Text(ChangeEdit edit, Bytes text, Set<String> suppliedSecrets) {
+        public Text(ChangeEdit edit, Bytes text) {
+            this(edit, text, Set.of());
+        }
+
+        private Text withContent(Document encrypted) {
+            Set<String> supplied = new HashSet<>(suppliedSecrets);
+            supplied.addAll(encrypted.suppliedSecrets());
+            return new Text(edit, encrypted.bytes(), supplied);
+        }
+    }
 
     /** Writes a draft; every text is checked as if it were released. */
     public CompletableFuture<Change> create(Principal caller, String environment, String message, List<Text> given) {
@@ -210,7 +222,7 @@ public final class ChangeService {
                             return CompletableFuture.completedFuture(
                                     each.edit().delete()
                                             ? each
-                                            : new Text(each.edit(), writes.encryptSecrets(file, format, each.text())));
+                                            : each.withContent(writes.encryptSecrets(file, format, each.text())));
                         }));
     }
 
@@ -230,8 +242,7 @@ public final class ChangeService {
                     ErrorCode.INVALID_ARGUMENT,
                     "edits: " + texts.size() + " with " + bytes + " bytes (expected: 1.." + Change.FILES_MAX
                             + " with <= " + Change.BYTES_MAX + " bytes)");
-        return releases.check(
-                environment, change, texts.stream().map(Text::text).toList());
+        return releases.check(environment, change, texts);
     }
 
     /** Passes on the changes of an environment that the caller may see, newest first, while {@code visit} returns true. */

@@ -211,9 +211,10 @@ final class BatchPlanner {
                                     admitted.withoutOperations(),
                                     draft),
                             null)));
-        Bytes content = ((Item.Put) member.item).text();
+        Item.Put put = (Item.Put) member.item;
+        Bytes content = put.text();
         Format format = snapshot.format();
-        Document text = planner.read(file, format, content);
+        Document text = planner.read(file, format, content).withSuppliedSecrets(put.suppliedSecrets());
         return writes.gate()
                 .admitPartOfBatch(snapshot, text, pending, draft, clearance)
                 .thenCompose(bound -> {

@@ -2,7 +2,6 @@ package dev.attune.centre.files;
 
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
-import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 final class EffectiveChange {
     private final KeyspaceClient reads;
-    private final Secrets secrets;
+    private final UnaryOperator<String> toComparable;
     private final FileSnapshot changed;
     private final Optional<Layer> next;
     private final LayerMeter meter = new LayerMeter();
@@ -42,9 +42,10 @@ final class EffectiveChange {
     private final Map<Coordinate, Layer> current = new HashMap<>();
 
     /** @param next empty if the file is deleted */
-    EffectiveChange(KeyspaceClient reads, Secrets secrets, FileSnapshot changed, Optional<Layer> next) {
+    EffectiveChange(
+            KeyspaceClient reads, UnaryOperator<String> toComparable, FileSnapshot changed, Optional<Layer> next) {
         this.reads = reads;
-        this.secrets = secrets;
+        this.toComparable = toComparable;
         this.changed = changed;
         this.next = next;
     }
@@ -137,8 +138,7 @@ final class EffectiveChange {
                     values.add(new Value(
                             file,
                             key,
-                            secrets.decryptToCompare(
-                                    changed.file(), placeholders.resolve(value).text())));
+                            toComparable.apply(placeholders.resolve(value).text())));
                 }));
         return values;
     }

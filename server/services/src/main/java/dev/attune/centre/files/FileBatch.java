@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -53,15 +54,22 @@ public final class FileBatch {
          *
          * @param format null for the format in the file's settings. The settings are not changed
          * @param settings the settings to plan with, which the caller stores; null for the stored settings
+         * @param suppliedSecrets the ciphertexts that a schema may check; see {@code Document.suppliedSecrets}
          */
-        record Put(Coordinate file, Bytes text, long base, @Nullable Format format, @Nullable SettingsEdit settings)
+        record Put(
+                Coordinate file,
+                Bytes text,
+                long base,
+                @Nullable Format format,
+                @Nullable SettingsEdit settings,
+                Set<String> suppliedSecrets)
                 implements Item {
-            public Put(Coordinate file, Bytes text, long base, @Nullable Format format) {
-                this(file, text, base, format, null);
+            public Put(Coordinate file, Bytes text, long base, Set<String> suppliedSecrets) {
+                this(file, text, base, null, null, suppliedSecrets);
             }
 
             public Put(Coordinate file, Bytes text, long base) {
-                this(file, text, base, null);
+                this(file, text, base, Set.of());
             }
         }
 

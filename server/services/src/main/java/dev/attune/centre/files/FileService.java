@@ -78,7 +78,8 @@ public final class FileService {
      */
     public CompletableFuture<PublishResult> publish(Principal caller, Coordinate file, Bytes text, Edit edit) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        Draft draft = writes.draft(caller, edit);
+        Draft draft =
+                writes.draft(caller, edit).withMayReadSecrets(caller.rights().allows(Verb.READ_SECRET, file));
         return new ContentCounter(writes)
                 .checkKeys(file, edit.format(), text)
                 .thenCompose(few -> writes.publish(file, text, edit.format(), draft));

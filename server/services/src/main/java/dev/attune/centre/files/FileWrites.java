@@ -145,7 +145,10 @@ public final class FileWrites {
                                     kept.isEmpty()
                                             ? text
                                             : planner.read(
-                                                    file, text.format(), TunedKey.merge(file, text.bytes(), kept)),
+                                                            file,
+                                                            text.format(),
+                                                            TunedKey.merge(file, text.bytes(), kept))
+                                                    .withSuppliedSecrets(text.suppliedSecrets()),
                                     setting,
                                     draft);
                         });
@@ -235,7 +238,7 @@ public final class FileWrites {
     /** Everything that is checked of a text, and what has to stay as it is until it is written. */
     CompletableFuture<TxnAttachments> validateAndBind(FileSnapshot snapshot, Document text, PendingFiles pending) {
         return FlagFileCheck.check(this, snapshot, text)
-                .thenCompose(valid -> schemas.check(snapshot, decryptSecrets(snapshot, text), pending))
+                .thenCompose(valid -> schemas.check(snapshot, decryptForSchema(snapshot, text), pending))
                 .thenCompose(schema -> bindings.of(snapshot, text, pending).thenApply(bound -> {
                     List<Compare> compares = new ArrayList<>(snapshot.unchanged());
                     compares.addAll(schema);
@@ -299,11 +302,8 @@ public final class FileWrites {
         return policies;
     }
 
-    /** With its secret values in the clear, when there is a schema that asks how they look. */
-    private Document decryptSecrets(FileSnapshot snapshot, Document text) {
-        if (snapshot.settings().schema().isEmpty()) return text;
-        Bytes open = secrets.decryptForChecks(snapshot.file(), text.format(), text.bytes());
-        return open.equals(text.bytes()) ? text : text.withContent(open);
+    private Document decryptForSchema(FileSnapshot snapshot, Document text) {
+        return snapshot.settings().schema().isEmpty() ? text : secrets.decryptSupplied(snapshot.file(), text);
     }
 
     /** What a write to a file rests on. */
@@ -312,7 +312,7 @@ public final class FileWrites {
     }
 
     /** The current text of a file with these keys changed, and secret values sealed. */
-    public CompletableFuture<Bytes> withKeys(Coordinate file, Map<String, String> keys) {
+    public CompletableFuture<Document> withKeys(Coordinate file, Map<String, String> keys) {
         return snapshot(file).thenCompose(snapshot -> readRelease(
                         snapshot, snapshot.present().stable())
                 .thenApply(now -> {
@@ -322,7 +322,7 @@ public final class FileWrites {
                                         Document.stored(file.file(), snapshot.format(), text),
                                         KeyEdit.set(each.getKey(), each.getValue()))
                                 .bytes();
-                    return parseAndEncrypt(file, snapshot.format(), text).bytes();
+                    return parseAndEncrypt(file, snapshot.format(), text);
                 }));
     }
 
@@ -332,9 +332,9 @@ public final class FileWrites {
     }
 
     /** Returns one content of a change or rollout with its secrets encrypted. A failure names the file. */
-    public Bytes encryptSecrets(Coordinate file, Format format, Bytes text) {
+    public Document encryptSecrets(Coordinate file, Format format, Bytes text) {
         try {
-            return parseAndEncrypt(file, format, text).bytes();
+            return parseAndEncrypt(file, format, text);
         } catch (AttuneException e) {
             throw new AttuneException(e.code(), file + ": " + e.getMessage(), e);
         }

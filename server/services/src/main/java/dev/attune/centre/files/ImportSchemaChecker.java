@@ -290,10 +290,8 @@ final class ImportSchemaChecker {
                 return completedFuture(null);
             Layer layer = meter.count(FileRequests.checked(() -> Layer.of(file, 0, keys, Map.of(), false)));
             // With a pattern, a schema could guess the secrets of another application.
-            Bytes plaintext = file.application().equals(top.application())
-                    ? writes.secrets().decryptForChecks(file, content.format(), content.bytes())
-                    : content.bytes();
-            layers.put(file, plaintext.equals(content.bytes()) ? content : content.withContent(plaintext));
+            boolean own = file.application().equals(top.application());
+            layers.put(file, own ? writes.secrets().decryptSupplied(file, content) : content);
             return runInTurn(layer.imports(), this::load);
         }
     }

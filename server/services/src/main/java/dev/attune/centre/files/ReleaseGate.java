@@ -83,7 +83,8 @@ final class ReleaseGate {
             FileSnapshot each = member.snapshot();
             String name = each.file().file();
             if (member.item() instanceof FileBatch.Item.Put put)
-                checker.add(each, () -> Document.stored(name, each.format(), put.text()));
+                checker.add(each, () -> Document.stored(name, each.format(), put.text())
+                        .withSuppliedSecrets(put.suppliedSecrets()));
             else if (member.item() instanceof FileBatch.Item.Delete) checker.delete(each);
         }
         return checker.check();
@@ -253,7 +254,7 @@ final class ReleaseGate {
         }
         return clearance.hasStrategy
                 ? CompletableFuture.completedFuture(null)
-                : writes.rules().requireNone(snapshot, content);
+                : writes.rules().forAuthor(draft).requireNone(snapshot, content);
     }
 
     private static void requireDirectWrites(FileSnapshot snapshot, Draft draft) {

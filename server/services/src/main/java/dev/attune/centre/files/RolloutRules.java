@@ -10,6 +10,7 @@ import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.Part;
+import dev.attune.config.release.Draft;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.TxnAttachments;
@@ -44,10 +45,21 @@ import org.jspecify.annotations.Nullable;
 final class RolloutRules {
     private final FileWrites writes;
     private final PolicyFiles policies;
+    private final boolean mayReadSecrets;
 
     RolloutRules(FileWrites writes, PolicyFiles policies) {
+        this(writes, policies, false);
+    }
+
+    private RolloutRules(FileWrites writes, PolicyFiles policies, boolean mayReadSecrets) {
         this.writes = writes;
         this.policies = policies;
+        this.mayReadSecrets = mayReadSecrets;
+    }
+
+    /** Returns rules that compare secrets by their plaintext if the author may read them. */
+    RolloutRules forAuthor(Draft draft) {
+        return new RolloutRules(writes, policies, draft.mayReadSecrets());
     }
 
     /**
@@ -125,7 +137,11 @@ final class RolloutRules {
                 .toList();
         for (String application : applications)
             all = all.thenCompose(done -> {
-                EffectiveChange change = new EffectiveChange(writes.keyspaceClient(), writes.secrets(), snapshot, next);
+                EffectiveChange change = new EffectiveChange(
+                        writes.keyspaceClient(),
+                        value -> writes.secrets().toComparable(snapshot.file(), value, mayReadSecrets),
+                        snapshot,
+                        next);
                 return change.load(application).thenRun(() -> {
                     Set<String> clusters = new TreeSet<>(Set.of(snapshot.file().cluster()));
                     if (clusters.contains(Coordinate.DEFAULT_CLUSTER)) clusters.addAll(change.clusters());
@@ -177,7 +193,7 @@ final class RolloutRules {
             String profiles = String.valueOf(part.profiles());
             part.keys()
                     .forEach((key, value) -> values.put(
-                            new ProfileKey(profiles, key), writes.secrets().decryptToCompare(file, value)));
+                            new ProfileKey(profiles, key), writes.secrets().toComparable(file, value, mayReadSecrets)));
         }
         return values;
     }

@@ -31,8 +31,10 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.diff.LineDiff;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -268,8 +270,11 @@ final class FileComparison {
                     ErrorCode.FAILED_PRECONDITION,
                     "format: " + format.word() + " (expected: "
                             + content.format().word() + ", as in the source)");
-        Bytes reencrypted = secrets.reencryptFrom(source.file().environment(), file, content.bytes(), permissions);
-        return new FileBatch.Item.Put(
-                file, secrets.encrypt(file, content.format(), reencrypted).bytes(), target.release(), content.format());
+        Set<String> supplied = new HashSet<>();
+        Bytes reencrypted =
+                secrets.reencryptFrom(source.file().environment(), file, content.bytes(), permissions, supplied::add);
+        Document encrypted = secrets.encrypt(file, content.format(), reencrypted);
+        supplied.addAll(encrypted.suppliedSecrets());
+        return new FileBatch.Item.Put(file, encrypted.bytes(), target.release(), content.format(), null, supplied);
     }
 }

@@ -11,6 +11,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.release.Draft;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.coordinate.RolloutControl;
@@ -110,24 +111,32 @@ public final class RolloutService {
                 wish.base() == Draft.ANY_BASE ? rollouts.current(file) : CompletableFuture.completedFuture(wish.base());
         return based.thenCompose(base -> {
             if (wish instanceof FileUpdate.Keys keys)
-                return writes.withKeys(file, keys.values()).thenApply(text -> new FileBatch.Item.Put(file, text, base));
+                return writes.withKeys(file, keys.values())
+                        .thenApply(text -> new FileBatch.Item.Put(file, text.bytes(), base, text.suppliedSecrets()));
 
             if (wish instanceof FileUpdate.Text text)
                 return writes.readFormat(file)
                         .thenApply(format -> writes.encryptSecrets(file, format, text.text()))
-                        .thenCompose(content -> wish.base() == Draft.ANY_BASE
-                                ? writes.declaredValues()
-                                        .recordDeployment(file, content, ReadLevel.LINEARIZABLE)
-                                        .thenCompose(done -> writes.findTunedKeys(file))
-                                        .thenApply(tuned -> TunedKey.merge(file, content, tuned))
-                                : CompletableFuture.completedFuture(content))
-                        .thenApply(content -> new FileBatch.Item.Put(file, content, base));
+                        .thenCompose(content -> {
+                            Set<String> supplied = content.suppliedSecrets();
+                            return keepTunedValues(wish, content.bytes())
+                                    .thenApply(merged -> new FileBatch.Item.Put(file, merged, base, supplied));
+                        });
             FileBatch.Item item = wish instanceof FileUpdate.Earlier earlier
                     ? new FileBatch.Item.Return(file, base, earlier.release())
                     : new FileBatch.Item.Delete(file, base);
 
             return CompletableFuture.completedFuture(item);
         });
+    }
+
+    private CompletableFuture<Bytes> keepTunedValues(FileUpdate update, Bytes content) {
+        if (update.base() != Draft.ANY_BASE) return CompletableFuture.completedFuture(content);
+        Coordinate file = update.file();
+        return writes.declaredValues()
+                .recordDeployment(file, content, ReadLevel.LINEARIZABLE)
+                .thenCompose(done -> writes.findTunedKeys(file))
+                .thenApply(tuned -> TunedKey.merge(file, content, tuned));
     }
 
     /** The rollouts of an environment that the caller may see, newest first. */

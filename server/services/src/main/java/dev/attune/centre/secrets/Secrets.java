@@ -33,7 +33,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -83,7 +85,8 @@ public final class Secrets {
     /** Parses and encrypts a new content in a declared format. */
     public Document encrypt(Coordinate file, Format format, Bytes content) {
         AtomicInteger size = new AtomicInteger();
-        return SecretMarks.encrypt(file.file(), format, content, plaintext -> {
+        Set<String> supplied = new HashSet<>();
+        Document document = SecretMarks.encrypt(file.file(), format, content, plaintext -> {
             if (plaintext.contains(SecretSyntax.MASK))
                 throw new AttuneException(
                         ErrorCode.INVALID_ARGUMENT,
@@ -99,8 +102,10 @@ public final class Secrets {
                         ErrorCode.TOO_LARGE,
                         "text: too large once its secrets are encrypted (expected: <= " + Release.TEXT_BYTES_MAX
                                 + " bytes)");
+            supplied.add(encrypted);
             return encrypted;
         });
+        return document.withSuppliedSecrets(supplied);
     }
 
     /** Encrypts one value. Fails with {@code FAILED_PRECONDITION} when this node has no key. */
@@ -108,28 +113,42 @@ public final class Secrets {
         return cipher.encrypt(file.environment(), file.application(), Bytes.utf8(value));
     }
 
-    /**
-     * Returns the content in plaintext, for checks on this node. A value that cannot be decrypted stays as it is, so
-     * that its file can be repaired.
-     */
-    public Bytes decryptForChecks(Coordinate file, Bytes content) {
-        return decryptForChecks(file, Format.of(file.file()), content);
+    /** Returns the content with its {@link Document#suppliedSecrets} in plaintext. Other secrets stay encrypted. */
+    public Document decryptSupplied(Coordinate file, Document content) {
+        Set<String> supplied = content.suppliedSecrets();
+        if (supplied.isEmpty()) return content;
+        return content.withContent(
+                decrypt(file, content.format(), content.bytes(), each -> supplied.contains(each.group())));
     }
 
-    /** Returns a content of a declared format in plaintext, for checks on this node. */
-    public Bytes decryptForChecks(Coordinate file, Format format, Bytes content) {
+    /** Returns the content with the secrets that a caller may read in plaintext. Other secrets stay encrypted. */
+    public Bytes decryptReadable(Coordinate file, Bytes content, FilePermissions permissions) {
+        return decrypt(file, Format.of(file.file()), content, each -> mayRead(file, each, permissions));
+    }
+
+    private Bytes decrypt(Coordinate file, Format format, Bytes content, Predicate<MatchResult> selected) {
+        Function<MatchResult, Optional<Bytes>> plaintext =
+                each -> selected.test(each) ? cipher.decryptBytes(file.environment(), each) : Optional.empty();
         if (SecretSyntax.isOneEncryptedValue(content))
-            return cipher.decryptBytes(file.environment(), matchWhole(content)).orElse(content);
-        return substitute(file, format, content, encrypted -> {
-            keys.require(encrypted.group(1));
-            return cipher.decrypt(file.environment(), encrypted).orElse(encrypted.group());
-        });
+            return plaintext.apply(matchWhole(content)).orElse(content);
+        return substitute(file, format, content, each -> plaintext
+                .apply(each)
+                .map(Bytes::toUtf8)
+                .orElse(each.group()));
     }
 
-    /** Returns a value in plaintext as far as this node can decrypt it, because equal secrets have different ciphertexts. */
-    public String decryptToCompare(Coordinate file, String value) {
-        return replace(value, encrypted -> cipher.decrypt(file.environment(), encrypted)
-                .orElse(encrypted.group()));
+    /**
+     * Returns the value with an ID in place of each secret, because comparing plaintexts would confirm a guess. A secret gets a new ID
+     * when it is entered, and keeps its ID in a key rotation.
+     *
+     * @param mayRead whether the caller may read the file's secrets; those of its application are then decrypted instead
+     */
+    public String toComparable(Coordinate file, String value, boolean mayRead) {
+        return replace(
+                value,
+                each -> mayRead && each.group(2).equals(file.application())
+                        ? cipher.decrypt(file.environment(), each).orElse(each.group())
+                        : cipher.identify(file.environment(), each));
     }
 
     /** Returns the content as a caller with these permissions may see it. Fails as {@link #reveal} does. */
@@ -172,9 +191,7 @@ public final class Secrets {
         return rewrite(content, encrypted -> {
             if (encrypted.group(1).equals(keys.current().id())) return encrypted.group();
             keys.require(encrypted.group(1));
-            return cipher.decryptBytes(file.environment(), encrypted)
-                    .map(plaintext -> cipher.encrypt(file.environment(), encrypted.group(2), plaintext))
-                    .orElse(encrypted.group());
+            return cipher.rotate(file.environment(), encrypted);
         });
     }
 
@@ -192,10 +209,12 @@ public final class Secrets {
     /**
      * Returns the content with the values of environment {@code from}, or of another application, encrypted for the file.
      *
+     * @param copied receives the new ciphertexts, whose plaintext the caller may read
      * @throws AttuneException {@code FAILED_PRECONDITION} when this node cannot decrypt a value, {@code
      *     PERMISSION_DENIED} when the caller may not read the secrets of its origin
      */
-    public Bytes reencryptFrom(String from, Coordinate file, Bytes content, FilePermissions permissions) {
+    public Bytes reencryptFrom(
+            String from, Coordinate file, Bytes content, FilePermissions permissions, Consumer<String> copied) {
         return rewrite(content, encrypted -> {
             if (isUsableIn(file, encrypted)) return encrypted.group();
             Optional<Bytes> local = cipher.decryptBytes(file.environment(), encrypted);
@@ -215,7 +234,9 @@ public final class Secrets {
                                 + ", which you may not read (expected: a token with the permission read-secret there,"
                                 + " or the value written as {secret}…)");
             String application = belongsTo(file, encrypted) ? encrypted.group(2) : file.application();
-            return cipher.encrypt(file.environment(), application, plaintext);
+            String copy = cipher.encrypt(file.environment(), application, plaintext);
+            copied.accept(copy);
+            return copy;
         });
     }
 

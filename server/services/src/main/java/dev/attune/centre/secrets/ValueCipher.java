@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -26,6 +27,8 @@ final class ValueCipher {
 
     private final SecretKeys keys;
     private final SecureRandom random = new SecureRandom();
+    // Random, so that nobody can write a plaintext value that equals an ID.
+    private final String idPrefix = Long.toHexString(random.nextLong());
 
     ValueCipher(SecretKeys keys) {
         this.keys = keys;
@@ -33,12 +36,16 @@ final class ValueCipher {
 
     /** Returns the encrypted value. Fails with {@code FAILED_PRECONDITION} when this node has no key. */
     String encrypt(String environment, String application, Bytes plaintext) {
+        return encrypt(environment, application, plaintext, createIv());
+    }
+
+    private String encrypt(String environment, String application, Bytes plaintext, byte[] iv) {
         SecretKeys.Key current = keys.current();
         byte[] dataKey = new byte[DATA_KEY_BYTES];
         random.nextBytes(dataKey);
         byte[] context = context(environment, application);
-        byte[] wrapped = encrypt(current.key(), dataKey, context);
-        byte[] ciphertext = encrypt(new SecretKeySpec(dataKey, "AES"), plaintext.unsafeArray(), context);
+        byte[] wrapped = encryptPart(current.key(), createIv(), dataKey, context);
+        byte[] ciphertext = encryptPart(new SecretKeySpec(dataKey, "AES"), iv, plaintext.unsafeArray(), context);
         byte[] both = ByteBuffer.allocate(wrapped.length + ciphertext.length)
                 .put(wrapped)
                 .put(ciphertext)
@@ -71,13 +78,38 @@ final class ValueCipher {
         }
     }
 
+    /**
+     * Returns the value encrypted with the current key, or unchanged if it cannot be decrypted. The data keeps its IV, which identifies the
+     * secret. That is safe because the data key is new.
+     */
+    String rotate(String environment, MatchResult value) {
+        return decryptBytes(environment, value)
+                .map(plaintext -> encrypt(environment, value.group(2), plaintext, readDataIv(value)))
+                .orElse(value.group());
+    }
+
+    /** Returns an ID that does not depend on the plaintext. An altered value never has the ID of its original. */
+    String identify(String environment, MatchResult value) {
+        if (decryptBytes(environment, value).isEmpty()) return value.group();
+        return idPrefix + Base64.getEncoder().encodeToString(readDataIv(value));
+    }
+
+    private static byte[] readDataIv(MatchResult value) {
+        int start = IV_BYTES + WRAPPED_BYTES;
+        return Arrays.copyOfRange(Base64.getUrlDecoder().decode(value.group(3)), start, start + IV_BYTES);
+    }
+
     private static byte[] context(String environment, String application) {
         return (environment + "/" + application).getBytes(StandardCharsets.UTF_8);
     }
 
-    private byte[] encrypt(SecretKey key, byte[] plaintext, byte[] context) {
+    private byte[] createIv() {
         byte[] iv = new byte[IV_BYTES];
         random.nextBytes(iv);
+        return iv;
+    }
+
+    private static byte[] encryptPart(SecretKey key, byte[] iv, byte[] plaintext, byte[] context) {
         try {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(TAG_BITS, iv));

@@ -87,7 +87,7 @@ public final class ImportChecker {
         try {
             planner.requireSize(given);
             secrets.encrypt(file, given);
-            return new Seen(file, given, secrets.reencryptFrom(from, file, given, caller.rights()), null);
+            return new Seen(file, given, secrets.reencryptFrom(from, file, given, caller.rights(), copy -> {}), null);
         } catch (AttuneException e) {
             if (e.code() == ErrorCode.OVERLOADED) throw e;
             return new Seen(file, given, given, e.getMessage());
@@ -158,15 +158,15 @@ public final class ImportChecker {
         return isSame(caller, seen, current) ? "same" : "changed";
     }
 
-    /** Returns whether only the ciphertexts differ. For a caller without the permission that would confirm a guess. */
+    /** Returns whether only the ciphertexts differ. Equality confirms a guess, so only secrets that the caller may read are compared. */
     private boolean isSame(Principal caller, Seen seen, Bytes current) {
-        if (seen.text.equals(seen.given) && !caller.rights().allows(Verb.READ_SECRET, seen.file)) return false;
+
         try {
             Bytes encrypted = secrets.encrypt(seen.file, seen.text).bytes();
             return !encrypted.equals(seen.given)
                     && Secrets.mask(TextFile.shown(current)).equals(Secrets.mask(TextFile.shown(encrypted)))
-                    && secrets.decryptForChecks(seen.file, current)
-                            .equals(secrets.decryptForChecks(seen.file, encrypted));
+                    && secrets.decryptReadable(seen.file, current, caller.rights())
+                            .equals(secrets.decryptReadable(seen.file, encrypted, caller.rights()));
         } catch (AttuneException e) {
             if (e.code() == ErrorCode.OVERLOADED) throw e;
             return false;

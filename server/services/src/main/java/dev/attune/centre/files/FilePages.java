@@ -9,11 +9,12 @@ import dev.attune.config.release.Pointer;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
-import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Gathers one page of an environment's files; one read at a time touches it. */
 final class FilePages {
@@ -45,25 +46,32 @@ final class FilePages {
                     .end();
             ReadLevel same = ReadLevel.atLeast(found.revision());
             if (next.compareTo(last) >= 0) return from(behind, same);
-            return pointers(new KeyRange(next, last), behind, same);
+            return pointers(new KeyRange(next, last), behind, found.revision());
         });
     }
 
-    private CompletableFuture<FileListing> pointers(KeyRange range, Bytes behind, ReadLevel level) {
-        Operation.Range page = Operation.Range.of(range).withLimit(limit - files.size());
-        return reads.found(page, level).thenCompose(found -> {
-            for (KeyValue each : found.keyValues()) {
-                Pointer pointer = Pointer.decode(each);
-                Coordinate file = FileKeys.parse(each.key()).file();
-                if (!pointer.isDeleted() && rights.allows(Verb.READ, file))
-                    files.add(new FileListing.Entry(file, pointer));
-            }
-            if (files.size() == limit)
-                return CompletableFuture.completedFuture(new FileListing(found.revision(), files));
-            if (found.keyValues().isEmpty()) return from(behind, level);
-            Bytes last = found.keyValues().get(found.keyValues().size() - 1).key();
-            Bytes next = FileKeys.behindPointer(FileKeys.parse(last).file());
-            return pointers(new KeyRange(next, range.end()), behind, level);
-        });
+    private CompletableFuture<FileListing> pointers(KeyRange range, Bytes behind, long revision) {
+        AtomicReference<@Nullable Coordinate> last = new AtomicReference<>();
+        ReadLevel level = ReadLevel.atLeast(revision);
+        // A few at a time, because canary rules can make pointers large.
+        return reads.each(range, limit - files.size(), level, each -> {
+                    Pointer pointer = Pointer.decode(each);
+                    Coordinate file = FileKeys.parse(each.key()).file();
+                    last.set(file);
+                    if (!pointer.isDeleted() && rights.allows(Verb.READ, file))
+                        files.add(new FileListing.Entry(file, pointer));
+                })
+                .thenCompose(done -> {
+                    if (files.size() == limit) {
+                        long newest = files.stream()
+                                .mapToLong(each -> each.pointer().revision())
+                                .reduce(revision, Math::max);
+                        return CompletableFuture.completedFuture(new FileListing(newest, files));
+                    }
+                    Coordinate file = last.get();
+                    return file == null
+                            ? from(behind, level)
+                            : pointers(new KeyRange(FileKeys.behindPointer(file), range.end()), behind, revision);
+                });
     }
 }

@@ -73,8 +73,8 @@ final class EffectiveChange {
         return reads.range(
                         FileKeys.pointers(changed.file().environment(), application),
                         ReadLevel.atLeast(changed.revision()))
-                .thenAccept(found -> found.forEach(
-                        each -> pointers.put(FileKeys.parse(each.key()).file(), Pointer.decode(each))));
+                .thenAccept(found -> found.forEach(each -> pointers.put(
+                        FileKeys.parse(each.key()).file(), Pointer.decode(each).withoutAudiences())));
     }
 
     private CompletableFuture<Void> loadOverlays(FileName name) {

@@ -204,7 +204,7 @@ final class ImportSchemaChecker {
         return reads.range(FileKeys.pointers(environment, application), level).thenAccept(found -> {
             for (KeyValue each : found) {
                 Coordinate file = FileKeys.parse(each.key()).file();
-                Pointer pointer = Pointer.decode(each);
+                Pointer pointer = Pointer.decode(each).withoutAudiences();
                 pointers.put(file, pointer);
                 if (!pointer.served().isEmpty()) clusters.add(file.cluster());
             }

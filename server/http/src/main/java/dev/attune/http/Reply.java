@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a route answers: bytes, or a stream of events that goes on. Immutable. */
 public final class Reply {
+    /** The memory that is reserved for a download: the chunks on their way to the client, and the file that an export is writing. */
+    public static final long DOWNLOAD_BYTES = 4 << 20;
+
     /** Names the revision that the answer shows, or that the write produced. */
     public static final String REVISION_HEADER = "Attune-Revision";
 

@@ -20,9 +20,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class RequestRunner {
 
-    // The chunks on their way to the client, and the file that an export is writing.
-    private static final long DOWNLOAD_BYTES = 4 << 20;
-
     private static final long BACKLOG_MILLIS = 1_000;
     private static final long LATE_MILLIS = 250;
     private static final long RETRY_MILLIS = 500;
@@ -76,7 +73,13 @@ final class RequestRunner {
     private Counted count(Request request, Reply reply) {
         byte[] body = reply.body().unsafeArray();
         MemoryShare responses = memory.responses();
-        if (reply.download() != null) return new Counted(reply, responses.reserve(DOWNLOAD_BYTES)::close);
+        if (reply.download() != null) {
+            Reservation held = responses.reservation();
+            // A handler that has reserved the memory is not refused again.
+            if (request.responseMemory().bytes() >= Reply.DOWNLOAD_BYTES) held.resize(Reply.DOWNLOAD_BYTES);
+            else held.require(Reply.DOWNLOAD_BYTES);
+            return new Counted(reply, held::close);
+        }
         // The response to a write is always sent: a refusal would say that nothing was applied.
         if (!request.isReadOnly()
                 || body.length

@@ -29,6 +29,7 @@ public final class BulkFileRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/search", Permission.READ, "search", this::search)
+                .bulk()
                 .needs(Verb.READ)
                 .query("q", "text to find in names, keys, values and lines, in any letter case")
                 .query("env", "only this environment")
@@ -101,6 +102,8 @@ public final class BulkFileRoutes implements Routes {
                 FileRequests.name("environment", request.path("env")),
                 request.query("app").map(each -> FileRequests.name("application", each)),
                 request.queryFlag("settings"));
+        // Reserved first, because the list of files is collected before the download starts.
+        request.responseMemory().require(Reply.DOWNLOAD_BYTES);
         return service.export(request.principal(), wish);
     }
 }

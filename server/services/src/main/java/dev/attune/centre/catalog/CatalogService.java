@@ -52,18 +52,19 @@ public final class CatalogService {
         caller.require(List.of(Verb.READ), environment, application, "");
         return requireExists(environment, application)
                 .thenCompose(done -> store.one(CatalogEntry.key(environment, application), NOW))
-                .thenCombine(catalog.listFiles(environment, application, NOW), (stored, current) -> {
-                    CatalogEntry entry = CatalogEntry.decode(stored.orElse(null));
-                    int visible = (int) current.stream()
-                            .filter(each -> caller.rights().allows(Verb.READ, each))
-                            .count();
-                    return new CatalogInfo(
-                            name(environment, application),
-                            entry.description(),
-                            entry.owner(),
-                            entry.strict(),
-                            visible);
-                });
+                .thenCombine(
+                        catalog.countFiles(environment, application, NOW, file -> caller.rights()
+                                .allows(Verb.READ, file)),
+                        (stored, visible) -> {
+                            CatalogEntry entry = CatalogEntry.decode(stored.orElse(null));
+
+                            return new CatalogInfo(
+                                    name(environment, application),
+                                    entry.description(),
+                                    entry.owner(),
+                                    entry.strict(),
+                                    visible);
+                        });
     }
 
     /** Creates a name or updates its description. The environment of an application must exist. */
@@ -101,9 +102,9 @@ public final class CatalogService {
     public CompletableFuture<Void> delete(Principal caller, String environment, String application) {
         caller.require(List.of(Verb.ADMIN), environment, application, "");
         return requireExists(environment, application)
-                .thenCompose(done -> catalog.listFiles(environment, application, NOW))
-                .thenCompose(current -> {
-                    if (!current.isEmpty())
+                .thenCompose(done -> catalog.countFiles(environment, application, NOW, file -> true))
+                .thenCompose(count -> {
+                    if (count > 0)
                         throw new AttuneException(
                                 ErrorCode.FAILED_PRECONDITION,
                                 name(environment, application)

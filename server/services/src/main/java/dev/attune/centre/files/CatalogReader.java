@@ -20,6 +20,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Decides which environments and applications exist. Checks no permissions. Thread-safe; never blocks. */
 public final class CatalogReader {
@@ -65,7 +68,7 @@ public final class CatalogReader {
             if (entry.isEmpty())
                 return findFirst(range(environment, application), level).thenApply(Optional::isPresent);
             return CatalogEntry.decode(entry.get()).deleted()
-                    ? listFiles(environment, application, level).thenApply(files -> !files.isEmpty())
+                    ? countFiles(environment, application, level, file -> true).thenApply(count -> count > 0)
                     : completedFuture(true);
         });
     }
@@ -92,23 +95,34 @@ public final class CatalogReader {
 
     /** Returns the files that are current, or that a rollout is creating. */
     public CompletableFuture<List<Coordinate>> listFiles(String environment, String application, ReadLevel level) {
-        return collect(range(environment, application), level, new ArrayList<>());
+        List<Coordinate> files = new ArrayList<>();
+        return visit(range(environment, application), level, files::add).thenApply(done -> files);
     }
 
-    private CompletableFuture<List<Coordinate>> collect(KeyRange range, ReadLevel level, List<Coordinate> files) {
+    /** Counts the matching files of {@link #listFiles} without retaining them. */
+    public CompletableFuture<Integer> countFiles(
+            String environment, String application, ReadLevel level, Predicate<Coordinate> matches) {
+        AtomicInteger count = new AtomicInteger();
+        return visit(range(environment, application), level, file -> {
+                    if (matches.test(file)) count.incrementAndGet();
+                })
+                .thenApply(done -> count.get());
+    }
+
+    private CompletableFuture<Void> visit(KeyRange range, ReadLevel level, Consumer<Coordinate> files) {
         // Asynchronous, so that many applications do not deepen the stack.
         return findFirst(range, level)
                 .thenComposeAsync(
                         first -> {
-                            if (first.isEmpty()) return completedFuture(files);
+                            if (first.isEmpty()) return completedFuture(null);
                             Coordinate any = first.get();
                             return store.range(FileKeys.pointers(any.environment(), any.application()), level)
                                     .thenCompose(pointers -> {
                                         for (KeyValue each : pointers)
                                             if (!Pointer.decode(each).served().isEmpty())
-                                                files.add(FileKeys.parse(each.key())
+                                                files.accept(FileKeys.parse(each.key())
                                                         .file());
-                                        return collect(
+                                        return visit(
                                                 new KeyRange(
                                                         range(any.environment(), any.application())
                                                                 .end(),

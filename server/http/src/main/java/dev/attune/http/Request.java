@@ -182,8 +182,9 @@ public final class Request {
         return idleTimeoutSuspended;
     }
 
-    boolean isAbandoned() {
-        return abandoned.isDone();
+    /** Completes when the client has disconnected. */
+    CompletableFuture<Void> abandoned() {
+        return abandoned;
     }
 
     void abandon() {

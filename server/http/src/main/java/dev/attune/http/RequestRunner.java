@@ -5,6 +5,7 @@ import dev.attune.http.memory.ImmediateRefusalException;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -13,6 +14,7 @@ import io.vertx.core.Vertx;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 
 /**
  * Runs the handlers of routes within the memory budget. A request with a large body waits until there is memory to parse it. A large
@@ -50,24 +52,16 @@ final class RequestRunner {
     }
 
     private CompletableFuture<Reply> handle(Request request) {
-        if (!(request.route().handler() instanceof Route.BulkHandler)) return callHandler(request);
+        RouteHandler handler = request.route().handler();
+        boolean bulk = handler instanceof Route.BulkHandler;
+        ReadAccount reads = new ReadAccount(memory, () -> bulk || request.isReadOnly());
+        request.abandoned().thenRun(reads::abandon);
+        request.parked().thenRun(reads::close);
+        if (!bulk) return reads.run(() -> handler.handle(request));
         Context loop = vertx.getOrCreateContext();
-        return memory.bulkRequests()
-                .run(
-                        start -> loop.runOnContext(go -> start.run()),
-                        () -> request.isAbandoned()
-                                ? CompletableFuture.failedFuture(
-                                        new AttuneException(ErrorCode.UNAVAILABLE, "The client has disconnected."))
-                                : callHandler(request));
-    }
-
-    private static CompletableFuture<Reply> callHandler(Request request) {
-        try {
-            return request.route().handler().handle(request);
-        } catch (RuntimeException e) {
-            // The request boundary: a handler's failure is the response to this request only.
-            return CompletableFuture.failedFuture(e);
-        }
+        Executor onLoop = ReadAccount.propagate(start -> loop.runOnContext(go -> start.run()));
+        return reads.run(() ->
+                ReadAccount.propagate(reads.awaitTurn()).thenComposeAsync(turn -> handler.handle(request), onLoop));
     }
 
     private Counted count(Request request, Reply reply) {
@@ -139,7 +133,7 @@ final class RequestRunner {
 
         private void resume(int retries) {
             // A write whose client has given up must not take effect much later.
-            if (request.isAbandoned()) refuse();
+            if (request.abandoned().isDone()) refuse();
             else run(retries);
         }
 

@@ -96,7 +96,7 @@ public record Route(
         return new Route(method, path, permission, operationId, summary, query, verbs, bodyBytesMax, other, contract);
     }
 
-    /** Declares that the handler collects a large result from many files, so that only a few such requests may run at once. */
+    /** Makes every request a bulk request, for a handler whose result can be much larger than the stored data that it reads. */
     public Route bulk() {
         return handledBy(new BulkHandler(handler));
     }

@@ -8,6 +8,7 @@ import dev.attune.harness.node.ServerCertificate;
 import dev.attune.http.RunningListener.Wire;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import java.io.IOException;
@@ -196,8 +197,8 @@ class RequestMemoryTest {
         try (Wire first = running.connect()) {
             first.send("GET /bulk HTTP/1.1\nHost: h\n\n");
             await().until(() -> handling.size() == 1);
-            var second = memory.bulkRequests()
-                    .run(Runnable::run, () -> Reply.empty(204).now());
+            ReadAccount account = new ReadAccount(memory, () -> true);
+            var second = account.run(account::awaitTurn);
             await().during(Duration.ofMillis(1_100)).until(() -> !second.isDone());
 
             assertThat(get("/bulk", "}")).startsWith("HTTP/1.1 429").contains("1 at a time");

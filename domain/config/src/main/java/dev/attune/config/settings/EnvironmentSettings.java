@@ -26,6 +26,8 @@ public record EnvironmentSettings(
     /** What holds when nothing was said. */
     public static final EnvironmentSettings NONE = new EnvironmentSettings(0, List.of(), 0, 0);
 
+    private static final int FREEZES_MAX = 64;
+
     private static final String FOLDER = "settings/env/";
 
     /**
@@ -61,7 +63,7 @@ public record EnvironmentSettings(
         this.keepReleases = keepReleases;
         this.keepDays = keepDays;
         this.tuning = tuning == null ? TuningBudgets.DEFAULT : tuning;
-        if (this.freezes.size() > 64) throw new IllegalArgumentException("freezes: more than 64");
+        if (this.freezes.size() > FREEZES_MAX) throw new IllegalArgumentException("freezes: more than " + FREEZES_MAX);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -266,9 +267,10 @@ public final class SignalNode {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {
             look();
-            return CompletableFuture.supplyAsync(() -> answers.apply(question), dependencies.workers());
+            return ReadAccount.propagate(
+                    CompletableFuture.supplyAsync(() -> answers.apply(question), dependencies.workers()));
         }
-        return peers.ask(leader(status), question);
+        return ReadAccount.propagate(peers.ask(leader(status), question));
     }
 
     /** How many calls were refused because too much was under way. */

@@ -3,11 +3,9 @@ package dev.attune.autopilot.tuning;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.ReadLevel;
-import dev.attune.config.format.ParseMeter;
-import dev.attune.http.memory.LargeWork;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.kv.OperationResult;
 import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
 import dev.attune.store.WatchSink;
@@ -18,14 +16,13 @@ import java.util.concurrent.Executor;
 
 /** The same keyspace, with answers on other threads than the one that owns the state: deciding takes a moment. */
 final class OffloadingKeyspace implements Keyspace {
-    private static final long RECORD_BYTES = 192;
 
     private final Keyspace keyspace;
     private final Executor workers;
 
     OffloadingKeyspace(Keyspace keyspace, Executor workers) {
         this.keyspace = keyspace;
-        this.workers = workers;
+        this.workers = ReadAccount.propagate(workers);
     }
 
     @Override
@@ -35,21 +32,7 @@ final class OffloadingKeyspace implements Keyspace {
 
     @Override
     public CompletableFuture<CommandResult> read(Operation operation, ReadLevel level) {
-        return aside(keyspace.read(operation, level).thenApply(OffloadingKeyspace::countLargeList));
-    }
-
-    /** Results wait in the workers' queue, and a tuning snapshot retains its records. May fail with {@code OVERLOADED}. */
-    private static CommandResult countLargeList(CommandResult read) {
-        if (read.result() instanceof OperationResult.Range range
-                && range.keyValues().size() > 1) {
-            long bytes = range.keyValues().stream()
-                    .mapToLong(each ->
-                            RECORD_BYTES + each.key().size() + each.value().size())
-                    .sum();
-            if (bytes > LargeWork.BYTES)
-                ParseMeter.countWhileReachable(range.keyValues().get(0), bytes);
-        }
-        return read;
+        return aside(keyspace.read(operation, level));
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.attune.facades.unserved.NotServed;
 import dev.attune.http.Json;
 import dev.attune.http.grpc.GrpcCall;
 import dev.attune.http.grpc.GrpcMethod;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import io.vertx.core.http.HttpConnection;
@@ -118,12 +119,16 @@ final class Calls {
 
     /** The answer of this kind, which tells also why there is none. */
     private CompletableFuture<Payload> guarded(NacosMessage asked, String kind, Step step) {
-        return callers.of(asked.token()).thenCompose(step::of).handle((done, failure) -> {
-            if (failure == null) return NacosMessage.write(kind, complete(kind, done));
-            int status = NacosErrors.status(failure);
-            if (status == FAILED) LOG.warn("event=nacos-call-failed call={}", asked.kind(), failure);
-            return NacosMessage.write(kind, complete(kind, failed(asked, status, NacosErrors.message(failure))));
-        });
+        return callers.of(asked.token())
+                .thenCompose(
+                        caller -> new ReadAccount(services.streams().memory(), () -> false).run(() -> step.of(caller)))
+                .handle((done, failure) -> {
+                    if (failure == null) return NacosMessage.write(kind, complete(kind, done));
+                    int status = NacosErrors.status(failure);
+                    if (status == FAILED) LOG.warn("event=nacos-call-failed call={}", asked.kind(), failure);
+                    return NacosMessage.write(
+                            kind, complete(kind, failed(asked, status, NacosErrors.message(failure))));
+                });
     }
 
     /** Adds the fields that Nacos also sends in a failed response. The Rust client cannot parse one without them. */

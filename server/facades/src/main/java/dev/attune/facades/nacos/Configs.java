@@ -9,6 +9,7 @@ import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
 import dev.attune.facades.ReleaseMessage;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -102,7 +103,8 @@ final class Configs {
         ReleaseId id = new ReleaseId(config.file(), number, config.revision());
         CompletableFuture<ReleaseDetails> known = details.get(id);
         if (known != null && !known.isCompletedExceptionally()) return known;
-        known = files.read(caller, config.file(), number, ReadLevel.atLeast(config.revision()))
+        known = ReadAccount.callUncounted(
+                        () -> files.read(caller, config.file(), number, ReadLevel.atLeast(config.revision())))
                 .thenApply(ReleaseDetails::of);
         if (details.size() >= DETAILS_MAX) details.clear();
         details.put(id, known);

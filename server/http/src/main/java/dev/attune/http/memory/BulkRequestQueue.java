@@ -5,16 +5,15 @@ import dev.attune.model.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many bulk requests run at once. A bulk request, such as a comparison of two environments, collects a result from many files.
- * The result has a size limit, but its size is not known in advance. Thread-safe; never blocks.
+ * Limits how many bulk requests run at once. A bulk request, such as a comparison of two environments, reads much stored data.
+ * What it retains has a size limit, but its size is not known in advance. Thread-safe; never blocks.
  */
-public final class BulkRequestQueue {
+final class BulkRequestQueue {
     private static final long BUDGET_BYTES_PER_REQUEST = 200L << 20;
 
     private final LongSupplier budgetBytes;
@@ -28,35 +27,57 @@ public final class BulkRequestQueue {
         this.budgetBytes = budgetBytes;
     }
 
-    /** Starts the work on the executor when it is its turn. Fails with {@code OVERLOADED} if others have waited for more than a second. */
-    public <T> CompletableFuture<T> run(Executor executor, Supplier<CompletableFuture<T>> work) {
-        return enter().thenComposeAsync(
-                        turn -> CompletableFuture.completedFuture(work)
-                                .thenCompose(Supplier::get)
-                                .whenComplete((done, failure) -> leave()),
-                        executor);
-    }
-
-    private synchronized CompletableFuture<Void> enter() {
+    /**
+     * Returns a future that completes when it is the caller's turn. The caller must pass it to {@link #leave} exactly once.
+     *
+     * @param refusable whether to fail with {@code OVERLOADED} if others have waited for more than a second
+     */
+    synchronized CompletableFuture<Void> enter(boolean refusable) {
         long runningMax = Math.max(1, budgetBytes.getAsLong() / BUDGET_BYTES_PER_REQUEST);
         if (running < runningMax) {
             running++;
             return CompletableFuture.completedFuture(null);
         }
         Turn oldest = waiting.peek();
-        if (oldest != null && System.nanoTime() - oldest.sinceNanos > TimeUnit.SECONDS.toNanos(1))
+        if (refusable && oldest != null && System.nanoTime() - oldest.sinceNanos > TimeUnit.SECONDS.toNanos(1))
             return CompletableFuture.failedFuture(new AttuneException(
                     ErrorCode.OVERLOADED,
-                    "This node is busy with requests that read many files (limit: " + runningMax
+                    "This node is busy with requests that read much stored data (limit: " + runningMax
                             + " at a time, derived from ATTUNE_HEAP)."));
         Turn turn = new Turn(new CompletableFuture<>(), System.nanoTime());
         waiting.add(turn);
         return turn.start;
     }
 
-    private synchronized void leave() {
+    /** Fails a turn that has not started. */
+    static void cancel(CompletableFuture<Void> turn) {
+        turn.completeExceptionally(new AttuneException(ErrorCode.UNAVAILABLE, "The client has disconnected."));
+    }
+
+    /** Ends a turn. One that has not started keeps its place, because reads that outlast their request may be waiting for it. */
+    void leave(CompletableFuture<Void> turn) {
+        if (!turn.isDone()) turn.whenCompleteAsync((started, failure) -> leave(turn));
+        else if (turn.isCompletedExceptionally()) remove(turn);
+        else startNext();
+    }
+
+    synchronized int countWaiting() {
+        return waiting.size();
+    }
+
+    private void startNext() {
+        // Outside the lock, because completing a turn runs the code of its request.
+        Turn next = passOn();
+        while (next != null && !next.start.complete(null)) next = passOn();
+    }
+
+    private synchronized void remove(CompletableFuture<Void> turn) {
+        waiting.removeIf(each -> each.start.equals(turn));
+    }
+
+    private synchronized @Nullable Turn passOn() {
         Turn next = waiting.poll();
         if (next == null) running--;
-        else next.start.complete(null);
+        return next;
     }
 }

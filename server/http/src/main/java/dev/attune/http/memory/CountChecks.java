@@ -59,6 +59,6 @@ public final class CountChecks {
                 .execute(() -> {
                     if (LargeWork.hasWaitingWork()) counted.completeExceptionally(new ImmediateRefusalException(BUSY));
                 });
-        return counted;
+        return ReadAccount.propagate(counted);
     }
 }

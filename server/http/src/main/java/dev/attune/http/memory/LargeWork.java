@@ -30,13 +30,17 @@ public final class LargeWork {
 
     /** Queues work, which should hold no large input while it waits. */
     public static void execute(Runnable work) {
+        ReadAccount.propagate(LargeWork::enqueue).execute(work);
+    }
+
+    private static void enqueue(Runnable work) {
         THREADS.execute(new Queued(work, System.nanoTime()));
     }
 
     /** Queues work that takes so much memory that only one such task may run at a time. */
     public static void executeExclusively(Runnable work) {
         EXCLUSIVE.add(new Queued(work, System.nanoTime()));
-        if (EXCLUSIVE_COUNT.getAndIncrement() == 0) execute(LargeWork::runExclusive);
+        if (EXCLUSIVE_COUNT.getAndIncrement() == 0) enqueue(LargeWork::runExclusive);
     }
 
     /** Returns whether the caller runs in a task of {@link #executeExclusively}. */
@@ -51,7 +55,7 @@ public final class LargeWork {
             EXCLUSIVE.remove().run();
         } finally {
             thread.exclusive = false;
-            if (EXCLUSIVE_COUNT.decrementAndGet() > 0) execute(LargeWork::runExclusive);
+            if (EXCLUSIVE_COUNT.decrementAndGet() > 0) enqueue(LargeWork::runExclusive);
         }
     }
 
@@ -85,11 +89,11 @@ public final class LargeWork {
 
     /** Returns the executor for an input of this size. Large work continues on its thread, so that its input waits in no queue. */
     public static Executor executorFor(long bytes, Executor usual) {
-        return work -> {
+        return ReadAccount.propagate(work -> {
             if (Thread.currentThread() instanceof LargeWorkThread) work.run();
-            else if (bytes > BYTES) execute(work);
+            else if (bytes > BYTES) enqueue(work);
             else usual.execute(work);
-        };
+        });
     }
 
     private static ThreadPoolExecutor createThreads() {

@@ -29,6 +29,7 @@ public final class MemoryBudget {
     private final MemoryShare requests;
     private final MemoryShare parsing;
     private final MemoryShare writes;
+    private final MemoryShare reads;
     private final MemoryShare responses;
     private final MemoryShare files;
     private final MemoryShare updates;
@@ -59,6 +60,7 @@ public final class MemoryBudget {
         requests = share("requests", bytes, rest, 12);
         parsing = share("parsing", bytes, rest, 12);
         writes = share("writes", bytes, rest, 6);
+
         responses = share("responses", bytes, rest, 25);
         files = share("files", bytes, rest, 20);
         updates = share("updates", bytes, rest, 2);
@@ -67,8 +69,12 @@ public final class MemoryBudget {
         scrapes = share("scrapes", bytes, rest, 4);
         List<MemoryShare> fixed =
                 List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes);
-        documents = new MemoryShare("documents", () -> calculateRemainder(rest.getAsLong(), fixed));
-        shares = Stream.of(lasting, fixed, List.of(documents))
+        LongSupplier unused = () -> Math.max(0, rest.getAsLong() - sumUsed(fixed));
+        reads = new MemoryShare("reads", () -> Math.min(rest.getAsLong() / 100 * 12, unused.getAsLong()));
+        documents = new MemoryShare(
+                "documents",
+                () -> Math.max(DOCUMENT_BYTES_MIN, Math.min(rest.getAsLong() / 4, unused.getAsLong() - reads.used())));
+        shares = Stream.of(lasting, fixed, List.of(reads, documents))
                 .flatMap(List::stream)
                 .toList();
         bulkRequests = new BulkRequestQueue(bytes);
@@ -109,12 +115,6 @@ public final class MemoryBudget {
         return used;
     }
 
-    /** Returns what the other shares leave unused, up to a quarter of the budget. */
-    private static long calculateRemainder(long budget, List<MemoryShare> others) {
-        long unused = budget - sumUsed(others);
-        return Math.max(DOCUMENT_BYTES_MIN, Math.min(budget / 4, unused));
-    }
-
     /** Request bodies and gRPC messages, from their first byte to their response. */
     public MemoryShare requests() {
         return requests;
@@ -128,6 +128,11 @@ public final class MemoryBudget {
     /** Commands on their way through the log, and their results. */
     public MemoryShare writes() {
         return writes;
+    }
+
+    /** The stored data that requests in progress have read. See {@link ReadAccount}. */
+    public MemoryShare reads() {
+        return reads;
     }
 
     /** Read results, and responses and stream messages that clients have not yet received. */
@@ -190,8 +195,13 @@ public final class MemoryBudget {
         return documents;
     }
 
-    public BulkRequestQueue bulkRequests() {
+    BulkRequestQueue bulkRequests() {
         return bulkRequests;
+    }
+
+    /** Returns how many requests are waiting for their turn to read much stored data. */
+    public int countWaitingBulkRequests() {
+        return bulkRequests.countWaiting();
     }
 
     /** Returns the largest result of one read. */

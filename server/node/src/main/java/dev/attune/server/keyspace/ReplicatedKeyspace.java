@@ -9,6 +9,7 @@ import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.metrics.Histogram;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -137,13 +138,14 @@ public final class ReplicatedKeyspace implements Keyspace {
         admit(command, encoded.length, MemoryBudget.JSON_WEIGHT, propose)
                 .thenApply(answer -> outcome.isDone() || outcome.complete(result(answer)))
                 .exceptionally(outcome::completeExceptionally);
-        return outcome;
+        return ReadAccount.propagate(outcome);
     }
 
     @Override
     public CompletableFuture<CommandResult> read(Operation operation, ReadLevel level) {
-        return whenReadable(operation, level, false, () -> reads.read(operation))
-                .thenCompose(read -> read);
+        ReadAccount account = ReadAccount.current();
+        return ReadAccount.propagate(whenReadable(operation, level, false, () -> reads.read(operation, account))
+                .thenCompose(read -> read));
     }
 
     @Override
@@ -159,7 +161,7 @@ public final class ReplicatedKeyspace implements Keyspace {
                     for (KeyRange each : ranges) host.inspect(store -> store.measure(Operation.Range.of(each), size));
                     return size.bytes();
                 },
-                readers);
+                ReadAccount.propagate(readers));
     }
 
     @Override

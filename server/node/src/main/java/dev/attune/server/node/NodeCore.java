@@ -285,7 +285,7 @@ public final class NodeCore implements AutoCloseable {
                 .map(Member::apiAddress);
     }
 
-    StateHost host() {
+    public StateHost host() {
         return host;
     }
 

@@ -118,6 +118,10 @@ record NodeMetrics(
         var refused =
                 out.family("attune_memory_refused_total", "counter", "Refusals and evictions because a share was full");
         for (MemoryShare each : shares) refused.sample(MetricsText.label("share", each.name()), each.refused());
+        out.gauge(
+                "attune_bulk_requests_waiting",
+                "Requests that wait to read much stored data",
+                core.host().memory().countWaitingBulkRequests());
     }
 
     private void room(MetricsText out) {

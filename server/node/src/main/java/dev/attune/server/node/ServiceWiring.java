@@ -46,6 +46,7 @@ import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.timeline.TimelineRoutes;
 import dev.attune.centre.timeline.TimelineService;
 import dev.attune.http.RouteTable;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.server.api.AuditRoutes;
 import dev.attune.server.api.ClusterRoutes;
 import dev.attune.server.membership.LeaderTasks;
@@ -101,7 +102,7 @@ final class ServiceWiring {
         new DraftRoutes(new DraftService(files, writes)).mount(table);
         new PromotionRoutes(new PromotionService(files, settings, changes, writes, secrets, clock)).mount(table);
         leader.every(1, changes::releaseDue);
-        Executor workers = core.threads().readers();
+        Executor workers = ReadAccount.propagate(core.threads().readers());
         new ApplyRoutes(new ApplyService(core.keyspace(), writes, secrets, settings, changes, audit, workers))
                 .mount(table);
         new CatalogRoutes(new CatalogService(reads, files, audit, workers)).mount(table);

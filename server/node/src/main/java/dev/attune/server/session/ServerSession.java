@@ -15,6 +15,7 @@ import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.subscribe.SubscriptionSink;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -235,43 +236,36 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void publish(ClientFrame.Publish frame) {
         notices.countWrite();
-        start(
-                frame.id(),
-                () -> services.memory()
-                        .parsing()
-                        .during((long) frame.text().size() * MemoryBudget.PARSE_WEIGHT, () -> services.files()
-                                .publish(
-                                        principal, frame.file(), frame.text(), new Edit(frame.message(), frame.base())))
-                        .thenApply(done -> released(frame.id(), done)),
-                this::answerFrame);
+        startFileCall(frame.id(), () -> services.memory()
+                .parsing()
+                .during((long) frame.text().size() * MemoryBudget.PARSE_WEIGHT, () -> services.files()
+                        .publish(principal, frame.file(), frame.text(), new Edit(frame.message(), frame.base())))
+                .thenApply(done -> released(frame.id(), done)));
     }
 
     @Override
     public void rollBack(ClientFrame.RollBack frame) {
-        start(
-                frame.id(),
-                () -> services.files()
-                        .rollback(principal, frame.file(), frame.release(), new Edit(frame.message(), frame.base()))
-                        .thenApply(done -> released(frame.id(), done)),
-                this::answerFrame);
+        startFileCall(frame.id(), () -> services.files()
+                .rollback(principal, frame.file(), frame.release(), new Edit(frame.message(), frame.base()))
+                .thenApply(done -> released(frame.id(), done)));
     }
 
     @Override
     public void readFile(ClientFrame.ReadFile frame) {
-        start(
-                frame.id(),
-                () -> (frame.release() == 0
-                                ? services.files().read(principal, frame.file(), ReadLevel.LINEARIZABLE)
-                                : services.files()
-                                        .read(principal, frame.file(), frame.release(), ReadLevel.LINEARIZABLE))
-                        .thenApply(view -> {
-                            services.memory()
-                                    .responses()
-                                    .requireRoom(view.release().text().size());
-                            return ServerFrameCodec.encode(
-                                    new ServerFrame.Released(frame.id(), view.revision(), false, view.release()));
-                        }),
-                this::answerFrame);
+        startFileCall(frame.id(), () -> (frame.release() == 0
+                        ? services.files().read(principal, frame.file(), ReadLevel.LINEARIZABLE)
+                        : services.files().read(principal, frame.file(), frame.release(), ReadLevel.LINEARIZABLE))
+                .thenApply(view -> {
+                    services.memory()
+                            .responses()
+                            .requireRoom(view.release().text().size());
+                    return ServerFrameCodec.encode(
+                            new ServerFrame.Released(frame.id(), view.revision(), false, view.release()));
+                }));
+    }
+
+    private void startFileCall(long id, Supplier<CompletableFuture<byte[]>> call) {
+        start(id, () -> new ReadAccount(services.memory(), () -> false).run(call), this::answerFrame);
     }
 
     private static byte[] released(long id, PublishResult done) {

@@ -4,6 +4,7 @@ import dev.attune.consensus.MemberId;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.http.Json;
 import dev.attune.http.Route;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.options.NodeOptions;
@@ -51,6 +52,10 @@ public final class RunningNode implements AutoCloseable {
 
     public int port() {
         return node.apiPort();
+    }
+
+    MemoryBudget memory() {
+        return node.core().host().memory();
     }
 
     Path tokenFile() {

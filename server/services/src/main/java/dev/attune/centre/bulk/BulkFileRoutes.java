@@ -29,7 +29,6 @@ public final class BulkFileRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/search", Permission.READ, "search", this::search)
-                .bulk()
                 .needs(Verb.READ)
                 .query("q", "text to find in names, keys, values and lines, in any letter case")
                 .query("env", "only this environment")

@@ -10,6 +10,7 @@ import dev.attune.centre.policies.PolicyRollout;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.Draft;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -144,11 +145,12 @@ public final class FileBatch {
                 readSnapshots(items).thenCompose(files -> new BatchPlanner(writes, files, draft, clearance).run());
         if (items.size() <= SMALL_FILES) return planning.get();
         CompletableFuture<Void> finished = new CompletableFuture<>();
-        return lastLarge
+        // Uncounted, because a bulk request may be waiting for this batch.
+        return ReadAccount.propagate(ReadAccount.callUncounted(() -> lastLarge
                 .getAndSet(finished)
                 .thenCompose(previous -> writes.keyspaceClient().requireFeature(ClusterFeature.LARGE_CHANGES))
                 .thenCompose(supported -> planning.get())
-                .whenComplete((done, failure) -> finished.complete(null));
+                .whenComplete((done, failure) -> finished.complete(null))));
     }
 
     /** Only the first read asks the majority. */

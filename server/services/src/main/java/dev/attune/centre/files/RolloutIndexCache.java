@@ -2,6 +2,7 @@ package dev.attune.centre.files;
 
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.SoftCache;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
@@ -54,10 +55,11 @@ public final class RolloutIndexCache {
                 DecodedRollouts all = new DecodedRollouts();
                 index = new Index(
                         found.keyValues(),
-                        RolloutScanner.scan(reads, records, all::add).thenApply(done -> all));
+                        ReadAccount.callUncounted(() -> RolloutScanner.scan(reads, records, all::add))
+                                .thenApply(done -> all));
                 indexes.put(environment, index);
             }
-            return index.decoded;
+            return ReadAccount.propagate(index.decoded);
         });
     }
 

@@ -13,6 +13,7 @@ import dev.attune.config.instance.InstanceSummary;
 import dev.attune.config.record.Records;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -119,7 +120,7 @@ public final class InstanceDirectory implements InstanceReader {
     public <R> CompletableFuture<FleetView<List<Part<R>>>> query(
             Selection selection, InstanceQuery<R> query, ReadLevel level) {
         ResultMemory memory = new ResultMemory(query);
-        return AnnouncedNodes.read(keyspace, selection.scope, level)
+        CompletableFuture<FleetView<List<Part<R>>>> view = AnnouncedNodes.read(keyspace, selection.scope, level)
                 .thenComposeAsync(
                         announced -> {
                             Map<String, Boolean> others = peers.listOthers();
@@ -150,8 +151,8 @@ public final class InstanceDirectory implements InstanceReader {
                                                 return announced.toView(parts, responses, others);
                                             });
                         },
-                        workers)
-                .whenComplete((done, failure) -> memory.held.close());
+                        workers);
+        return ReadAccount.propagate(view).whenComplete((done, failure) -> memory.held.close());
     }
 
     private <R> CompletableFuture<Optional<NodeResult<R>>> queryNode(

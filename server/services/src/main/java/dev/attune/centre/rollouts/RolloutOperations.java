@@ -21,6 +21,7 @@ import dev.attune.config.release.TxnAttachments;
 import dev.attune.http.Json;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -338,7 +339,8 @@ public final class RolloutOperations {
                     RolloutRecord record = RolloutRecordCodec.decodeRecord(
                             found.keyValues().get(0).value());
                     if (!record.phase().isEnd() && record.step() <= after)
-                        return moved.thenCompose(done -> settled(environment, number, after, untilNanos));
+                        return ReadAccount.suspendDuring(moved)
+                                .thenCompose(done -> settled(environment, number, after, untilNanos));
                     moved.complete(null);
                     return CompletableFuture.completedFuture(null);
                 });

@@ -8,6 +8,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -170,7 +171,7 @@ final class ApplicationReader {
 
     // A stale read waits for no other member, and this node had the release before.
     private ParsedRelease reread(Coordinate file, Pointer pointer, long number) {
-        KeyValue stored = reads.one(FileKeys.release(file, number), ReadLevel.STALE)
+        KeyValue stored = ReadAccount.callUncounted(() -> reads.one(FileKeys.release(file, number), ReadLevel.STALE))
                 .join()
                 .orElseThrow(() -> new AttuneException(
                         ErrorCode.UNAVAILABLE,

@@ -15,6 +15,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
@@ -100,10 +101,10 @@ public final class SharedSubscriptions implements SubscriptionService {
         caller.requireReadable(spec.environment(), spec.application(), wish.files());
         memory.subscriptions().requireRoom(wish.estimateBytes());
         Reader reader = new Reader(caller.rights(), wish.asWritten(), wish.takesFolders());
-        return sink -> start(wish, reader, message -> {
+        return sink -> ReadAccount.callUncounted(() -> start(wish, reader, message -> {
             auditSecrets(caller, message);
             return sink.offer(message);
-        });
+        }));
     }
 
     private void auditSecrets(Principal caller, SubscriptionMessage message) {
@@ -155,8 +156,8 @@ public final class SharedSubscriptions implements SubscriptionService {
         ViewKey view = new ViewKey(
                 Lookup.order(instance.cluster(), instance.dataCentre()), Set.of(), new Reader(caller.rights(), true));
         Reservation held = memory.responses().reservation();
-        return createCountedReader(instance, held, 0)
-                .loadAt(revision)
+        return ReadAccount.callUncounted(
+                        () -> createCountedReader(instance, held, 0).loadAt(revision))
                 .thenCompose(read -> build(read, () -> {
                     ApplicationState state = ImpactAnalyzer.state(application, read, cache);
                     ConfigUpdate update = state.complete(view, state.selection(instance));
@@ -174,8 +175,8 @@ public final class SharedSubscriptions implements SubscriptionService {
         caller.require(List.of(Verb.READ), instance.environment(), instance.application(), "");
         Reservation held = memory.responses().reservation();
         return admit(instance, held)
-                .thenCompose(reserved ->
-                        createCountedReader(instance, held, reserved).load(Set.of(), Set.of()))
+                .thenCompose(reserved -> ReadAccount.callUncounted(
+                        () -> createCountedReader(instance, held, reserved).load(Set.of(), Set.of())))
                 .thenCompose(read -> build(read, () -> encode.apply(effective(read, instance, caller))))
                 .thenCompose(encoded -> encoded)
                 .whenComplete((done, failure) -> held.close());

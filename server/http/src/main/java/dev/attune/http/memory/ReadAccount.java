@@ -1,0 +1,155 @@
+package dev.attune.http.memory;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the stored data that one request reads. A request can retain whatever it has read, so the data counts until the request ends.
+ * A request that does not fit in the share becomes a bulk request: it waits for a turn in the {@link BulkRequestQueue} before it reads more.
+ *
+ * <p>The account belongs to the thread, so that no service has to declare what it holds. The keyspace and the executors of services pass it
+ * from one asynchronous step to the next. Thread-safe; never blocks.
+ */
+public final class ReadAccount {
+    private static final ThreadLocal<@Nullable ReadAccount> CURRENT = new ThreadLocal<>();
+    // An older request waits instead, so that no refusal is slow.
+    private static final long REFUSAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    // One request gets at most this fraction of the share, and the same fraction is reserved for modest requests.
+    private static final int SHARE_DIVISOR = 4;
+
+    private final MemoryBudget memory;
+    private final BooleanSupplier refusable;
+    private final Reservation held;
+    private final long startNanos = System.nanoTime();
+    private volatile boolean closed;
+    // Guarded by this.
+    private long bytes;
+    private boolean abandoned;
+    private @Nullable CompletableFuture<Void> turn;
+
+    /** @param refusable returns whether the request changes nothing. Other requests always wait, because they may have written already. */
+    public ReadAccount(MemoryBudget memory, BooleanSupplier refusable) {
+        this.memory = memory;
+        this.refusable = refusable;
+        this.held = memory.reads().reservation();
+    }
+
+    /** Returns the account of the request that this thread is working for, if any. */
+    public static @Nullable ReadAccount current() {
+        ReadAccount account = CURRENT.get();
+        return account == null || account.closed ? null : account;
+    }
+
+    /** Starts a request, and counts its reads until it completes. Fails only through its result. */
+    public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> request) {
+        return callWith(this, () -> CompletableFuture.completedFuture(request).thenCompose(Supplier::get))
+                .whenComplete((done, failure) -> close());
+    }
+
+    /**
+     * Runs reads that must not wait for a turn. Use it if a thread blocks on them or if several requests share their result, because the
+     * request that has the turn could be waiting for them. Use it also for reads that have a reservation of their own.
+     */
+    public static <T> T callUncounted(Supplier<T> reads) {
+        return callWith(null, reads);
+    }
+
+    /** Returns a future whose dependent steps run with the caller's account, whichever thread completes it. */
+    public static <T> CompletableFuture<T> propagate(CompletableFuture<T> step) {
+        if (step.isDone()) return step;
+        ReadAccount account = current();
+        CompletableFuture<T> resumed = new CompletableFuture<>();
+        step.whenComplete((value, failure) -> callWith(
+                account, () -> failure == null ? resumed.complete(value) : resumed.completeExceptionally(failure)));
+        return resumed;
+    }
+
+    /** Returns an executor whose tasks run with the account of the thread that submits them. */
+    public static Executor propagate(Executor executor) {
+        return task -> {
+            ReadAccount account = current();
+            executor.execute(() -> callWith(account, () -> {
+                task.run();
+                return true;
+            }));
+        };
+    }
+
+    /** Releases the caller's memory and turn for a long wait, during which it must retain little. Counting starts again after the wait. */
+    public static <T> CompletableFuture<T> suspendDuring(CompletableFuture<T> wait) {
+        ReadAccount account = current();
+        if (account != null) account.release();
+        return propagate(wait);
+    }
+
+    /** Returns the size above which a read certainly needs a turn, so that measuring it can stop there. */
+    public long readBytesMax() {
+        return Math.max(LargeWork.BYTES, held.limit() / SHARE_DIVISOR / MemoryBudget.READ_WEIGHT);
+    }
+
+    /** Counts a read, and completes when the read may run. Continue on an executor if it is not yet complete. */
+    public synchronized CompletableFuture<Void> add(long readBytes) {
+        bytes += readBytes;
+        return closed || (turn == null && tryReserve()) ? CompletableFuture.completedFuture(null) : awaitTurn();
+    }
+
+    /** Makes this a bulk request. Completes when it is its turn, or fails with {@code OVERLOADED}. */
+    public synchronized CompletableFuture<Void> awaitTurn() {
+        if (turn == null) {
+            turn = memory.bulkRequests()
+                    .enter(refusable.getAsBoolean() && System.nanoTime() - startNanos < REFUSAL_NANOS);
+            if (turn.isCompletedExceptionally()) memory.reads().countRefusal();
+            if (abandoned) BulkRequestQueue.cancel(turn);
+        }
+        return turn;
+    }
+
+    /** Stops waiting for a turn, because the client has disconnected. */
+    public void abandon() {
+        CompletableFuture<Void> awaited;
+        synchronized (this) {
+            abandoned = true;
+            awaited = turn;
+        }
+        if (awaited != null) BulkRequestQueue.cancel(awaited);
+    }
+
+    /** Releases the memory and the turn. Later reads are not counted. */
+    public void close() {
+        closed = true;
+        release();
+    }
+
+    private void release() {
+        CompletableFuture<Void> taken;
+        synchronized (this) {
+            taken = turn;
+            turn = null;
+            bytes = 0;
+            held.resize(0);
+        }
+        if (taken != null) memory.bulkRequests().leave(taken);
+    }
+
+    private boolean tryReserve() {
+        if (bytes <= MemoryShare.SMALL_BYTES) return true;
+        if (bytes > readBytesMax()) return false;
+        long weighted = bytes * MemoryBudget.READ_WEIGHT;
+        long reserve = bytes > LargeWork.BYTES ? held.limit() / SHARE_DIVISOR : 0;
+        return memory.reads().hasRoom(weighted - held.bytes() + reserve) && held.tryResize(weighted);
+    }
+
+    private static <T> T callWith(@Nullable ReadAccount account, Supplier<T> work) {
+        ReadAccount outer = CURRENT.get();
+        CURRENT.set(account);
+        try {
+            return work.get();
+        } finally {
+            CURRENT.set(outer);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.attune.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.attune.http.memory.LargeWork;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class ReadAccountTest {
+    private static final int HUGE = 50_000_000;
+
+    // One bulk request at a time, and 12 MB for the reads of the others.
+    private final MemoryBudget memory = new MemoryBudget(() -> 100_000_000);
+
+    @Test
+    void smallReads_addUpUntilTheRequestNeedsATurn() {
+        ReadAccount first = startBulkRequest();
+        ReadAccount second = open();
+        for (int i = 0; i < 75; i++) assertThat(second.add(10_000)).isCompleted();
+        assertThat(memory.reads().used()).isEqualTo(3_000_000);
+
+        CompletableFuture<Void> next = second.add(10_000);
+        assertThat(next).isNotDone();
+        first.close();
+        assertThat(next).isCompleted();
+        assertThat(second.add(HUGE)).isCompleted();
+
+        second.close();
+        assertThat(memory.reads().used()).isZero();
+    }
+
+    @Test
+    void largeReads_leaveAReserveForModestOnes() {
+        startBulkRequest();
+        for (int i = 0; i < 3; i++) assertThat(open().add(750_000)).isCompleted();
+
+        assertThat(open().add(750_000)).isNotDone();
+        assertThat(open().add(100_000)).isCompleted();
+    }
+
+    @Test
+    void duringABacklog_writesAndOlderReadsStillWait() {
+        startBulkRequest();
+        ReadAccount olderRead = new ReadAccount(memory, () -> true);
+        CompletableFuture<Void> oldest = open().add(HUGE);
+        await().during(Duration.ofMillis(1_100)).until(() -> !oldest.isDone());
+
+        assertThat(open().add(HUGE)).isNotDone();
+        assertThat(olderRead.add(HUGE)).isNotDone();
+    }
+
+    @Test
+    void requestsThatEndWhileWaiting_passTheirTurnOn() {
+        ReadAccount first = startBulkRequest();
+        ReadAccount disconnected = open();
+        CompletableFuture<Void> dropped = disconnected.add(HUGE);
+        ReadAccount ended = open();
+        CompletableFuture<Void> outlasting = ended.add(HUGE);
+        CompletableFuture<Void> last = open().add(HUGE);
+
+        disconnected.abandon();
+        disconnected.close();
+        ended.close();
+        assertThat(dropped).isCompletedExceptionally();
+        assertThat(last).isNotDone();
+
+        first.close();
+        await().until(last::isDone);
+        assertThat(outlasting).isCompleted();
+        assertThat(open().add(HUGE)).as("still only one turn").isNotDone();
+    }
+
+    @Test
+    void longWait_releasesTheTurn_andKeepsTheAccount() {
+        ReadAccount account = startBulkRequest();
+        CompletableFuture<Void> wait = new CompletableFuture<>();
+        var seen = account.run(() -> ReadAccount.suspendDuring(wait).thenApply(done -> ReadAccount.current()));
+
+        startBulkRequest();
+        wait.complete(null);
+
+        assertThat(seen).isCompletedWithValue(account);
+        assertThat(ReadAccount.current()).isNull();
+    }
+
+    @Test
+    void account_followsItsRequestToAnotherThread() {
+        ReadAccount account = open();
+        var seen = account.run(
+                () -> CompletableFuture.supplyAsync(ReadAccount::current, LargeWork.executorFor(HUGE, Runnable::run)));
+
+        assertThat(seen.join()).isSameAs(account);
+    }
+
+    private ReadAccount open() {
+        return new ReadAccount(memory, () -> false);
+    }
+
+    private ReadAccount startBulkRequest() {
+        ReadAccount account = open();
+        assertThat(account.add(HUGE)).isCompleted();
+        return account;
+    }
+}

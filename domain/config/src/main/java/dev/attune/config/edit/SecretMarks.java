@@ -72,7 +72,8 @@ public final class SecretMarks {
         String bytes = new String(content.unsafeArray(), StandardCharsets.ISO_8859_1);
         Matcher whole = WHOLE_FILE.matcher(bytes);
         if (whole.lookingAt()) return Bytes.utf8(encrypt.apply(bytes.substring(whole.end())));
-        if (SecretSyntax.isOneEncryptedValue(content) || !isSecret(TextFile.shown(content))) return content;
+        // Without its zero bytes, a mark in UTF-16 or UTF-32 is found even if there is no byte order mark.
+        if (SecretSyntax.isOneEncryptedValue(content) || !isSecret(bytes.replace("\0", ""))) return content;
         throw new InvalidDocumentException(
                 0,
                 0,

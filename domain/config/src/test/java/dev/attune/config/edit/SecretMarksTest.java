@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
 import dev.attune.model.Bytes;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SecretMarksTest {
     private static final String ENCRYPTED = "{sealed:1.k.app~AA}";
@@ -98,6 +101,15 @@ final class SecretMarksTest {
             assertThatThrownBy(() -> encrypt(file, Bytes.utf8(lines.replace(";", end))))
                     .hasMessageContaining(reason)
                     .hasMessageNotContaining("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void markInsideABinaryFile_isRefusedInEveryEncoding(Charset encoding) {
+        Bytes content = Bytes.wrap("a={secret}b".getBytes(encoding));
+
+        assertThatThrownBy(() -> SecretMarks.encrypt("a.bin", Format.BINARY, content, plaintext -> "encrypted"))
+                .hasMessageContaining("secret only as a whole");
     }
 
     @Test

@@ -149,7 +149,7 @@ public final class Config implements AutoCloseable {
         return awaitServer(timeout);
     }
 
-    /** Returns the error with which a node ended the subscription or refused the token, if any. */
+    /** Returns the error with which a node ended the subscription or refused the token. Empty again once a retry has succeeded. */
     public Optional<AttuneException> failure() {
         return Optional.ofNullable(feed.failure());
     }

@@ -4,6 +4,7 @@ import dev.attune.client.session.Session;
 import dev.attune.client.session.Stream;
 import dev.attune.client.signal.Signals;
 import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
@@ -231,7 +232,7 @@ final class ConfigFeed extends Stream {
         // An older node sends content as written only to clients that vote.
         boolean asWritten = votes ? isAsWritten() : supportsKeyStatus();
         boolean whole = now.source() != ConfigSource.CENTRE || isRestored() || (asWritten && !now.isAsWritten());
-        long after = whole ? 0 : now.revision();
+        long after = whole || failure != null ? 0 : now.revision();
         return new ClientFrame.Subscribe(streamId, instance, files, after, WINDOW_BYTES, votes, asWritten);
     }
 
@@ -256,6 +257,7 @@ final class ConfigFeed extends Stream {
     protected void received(ServerFrame frame) {
         if (frame instanceof ServerFrame.Directed directed) directed(directed);
         if (!(frame instanceof ServerFrame.Config config)) return;
+        failure = null;
         ConfigUpdate update = ConfigCodec.readUpdate(new Decoder(config.encoded()));
         int bytes = config.encoded().size();
         ConfigSnapshot next = isWhole(update) ? accept(update) : null;
@@ -469,15 +471,22 @@ final class ConfigFeed extends Stream {
         return listeners.add(listener, key, current.revision());
     }
 
+    /** For example, the node lacks an encryption key, or the files are too large for its heap. */
+    @Override
+    protected boolean recoversFrom(ErrorCode code) {
+        return code == ErrorCode.FAILED_PRECONDITION || code == ErrorCode.TOO_LARGE;
+    }
+
     @Override
     protected void ended(ServerFrame.Cancelled frame) {
-        failedNanos = session.nanoTime();
+        AttuneException previous = failure;
+        if (previous == null) failedNanos = session.nanoTime();
         failure = new AttuneException(frame.code(), frame.message());
         // The commands that observe or supervise report a failed start themselves.
         boolean reported =
                 answered.getCount() > 0 && (role == SubscriptionRole.OBSERVER || role == SubscriptionRole.SUPERVISOR);
         answered.countDown();
-        if (!reported)
+        if (!reported && (previous == null || previous.code() != frame.code()))
             LOG.log(System.Logger.Level.ERROR, "subscription ended: " + frame.code() + ": " + frame.message());
     }
 

@@ -429,15 +429,14 @@ public final class Session implements AutoCloseable {
         }
 
         private void cancelled(Stream stream, ServerFrame.Cancelled frame) {
-            if (frame.code().retry() == ErrorCode.Retry.NEVER) {
-                streams.remove(stream);
-                streamsById.remove(frame.id(), stream);
-                stream.ended(frame);
-                return;
-            }
+            boolean failed = frame.code().retry() == ErrorCode.Retry.NEVER;
+            boolean permanent = failed && !stream.recoversFrom(frame.code());
+            streamsById.remove(frame.id(), stream);
+            if (permanent) streams.remove(stream);
+            if (failed) stream.ended(frame);
+            if (permanent) return;
             synchronized (stream) {
-                streamsById.remove(frame.id(), stream);
-                long delay = options.retry().delayMillis(stream.attempts++, random);
+                long delay = (failed ? options.reconnect() : options.retry()).delayMillis(stream.attempts++, random);
                 stream.scheduleReopen(frame, nanoClock.getAsLong() + delay * NANOS_PER_MILLI);
             }
             wake.run();

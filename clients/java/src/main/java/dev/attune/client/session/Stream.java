@@ -57,7 +57,12 @@ public abstract class Stream {
     /** A frame for this stream arrived. */
     protected abstract void received(ServerFrame frame);
 
-    /** The member ended the stream for good; nothing more arrives. */
+    /** Returns whether an operator can remove the cause of this error, so that the session keeps reopening the stream. */
+    protected boolean recoversFrom(ErrorCode code) {
+        return false;
+    }
+
+    /** The node ended the stream with an error. Nothing more arrives, unless the stream {@link #recoversFrom} it. */
     protected abstract void ended(ServerFrame.Cancelled frame);
 
     /** Returns whether the session may tick slowly while this stream is open. */

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Digests;
+import dev.attune.model.config.InstanceSpec;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.http.HttpResponse;
@@ -57,6 +60,35 @@ final class SecretHandlingTest extends SharedNodeFixture {
         assertThat(node.call("GET", ENVS + "text/apps/a/files/a.env?secrets=reveal", reader, "")
                         .statusCode())
                 .isEqualTo(403);
+    }
+
+    @Test
+    void sdk_recoversWhenAMissingKeyIsAdded() throws Exception {
+        String file = "lost/apps/a/files/a.yaml";
+        ok("PUT", file, YAML);
+        String keys = Files.readString(keyFile);
+        try (AttuneClient client = AttuneClient.builder()
+                .endpoints("127.0.0.1:" + node.port())
+                .token(node.administrator())
+                .snapshotDirectory(directory.resolve("cache"))
+                .build()) {
+            // The same keys under other ids.
+            Files.writeString(keyFile, keys.replaceAll("(?m)^(?=\\w)", "x"));
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            call("GET", ENVS + file + "?secrets=reveal", "").statusCode() == 412);
+            try (Config config = client.config(InstanceSpec.of("i", "lost", "a"))) {
+                await().atMost(TIMEOUT).until(() -> config.failure().isPresent());
+
+                Files.writeString(keyFile, keys);
+
+                await().atMost(TIMEOUT)
+                        .until(() -> config.getString("password", "").equals("hunter2"));
+                assertThat(config.failure()).isEmpty();
+            }
+        } finally {
+            Files.writeString(keyFile, keys);
+        }
     }
 
     @Test

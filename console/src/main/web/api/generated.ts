@@ -1082,8 +1082,10 @@ export interface components {
             text: string;
             /** Format: int64 */
             number: number;
-            /** @description Absent if the value did not change. */
+            /** @description Absent if the value did not change or was removed. */
             value?: string;
+            /** @description True if the key was removed or its file was deleted; otherwise absent. */
+            removed?: boolean;
         };
         KillSwitchList: {
             off: components["schemas"]["OverrideEntry"][];
@@ -2134,6 +2136,8 @@ export interface components {
             policy?: string;
             /** Format: int64 */
             decision?: number;
+            /** @description When a promoted canary release was written. The entry has the time of the promotion. */
+            canarySince?: string;
         };
         TokenInfo: {
             id: string;

@@ -448,6 +448,8 @@ export const en = {
   deleteFilesFirst: "Delete its files first.",
   exportZip: "Export as zip",
   unusedKeys: "Unused keys",
+  fileDeletion: "File deleted",
+  canaryPromotion: "Canary promoted",
   deletedFiles: "Deleted files",
   description: "Description",
   unusedHelp:

@@ -436,6 +436,8 @@ export const zh: Words = {
   deleteFilesFirst: "请先删除其中的文件。",
   exportZip: "导出为 zip",
   unusedKeys: "未使用的配置项",
+  fileDeletion: "文件已删除",
+  canaryPromotion: "灰度转全量",
   deletedFiles: "已删除的文件",
   description: "描述",
   unusedHelp: "只有 Java SDK 和 Spring Boot starter 会上报读取了哪些配置项。其他客户端可能仍在使用这些配置项。",

@@ -41,9 +41,10 @@ export function useKeyFacts(file: Coordinate, release: number): KeyFacts {
     release || undefined,
     async (signal) => {
       const { entries } = await read<{ entries: ApplicationEvent[] }>(`${application}/timeline`, { signal });
-      const oldestFirst = entries
-        .filter((entry) => isHere(entry) && entry.outcome === "released" && (entry.release ?? 0) <= release)
-        .reverse();
+      const released = entries.filter((entry) => isHere(entry) && entry.outcome === "released");
+      // A promoted canary can follow releases with higher numbers.
+      const shown = released.findIndex((entry) => entry.release === release);
+      const oldestFirst = shown < 0 ? [] : released.slice(shown).reverse();
       return new Map(oldestFirst.flatMap((entry) => entry.keys.map(({ key }) => [key, entry] as const)));
     },
     ONCE,

@@ -8,6 +8,7 @@ import { Button, Segments } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { Page } from "../../ui/page";
 import { Shown } from "../../ui/shown";
+import { Pill } from "../../ui/status";
 import { Pager, Table } from "../../ui/table";
 import { Time } from "../../ui/time";
 import { t } from "../../i18n/words";
@@ -79,6 +80,7 @@ export function ApplicationTimelinePage({ env, app, query }: { env: string; app:
                   kind: "text",
                   cell: (event) => (
                     <>
+                      {event.canarySince && <Pill tone="done" label={t.canaryPromotion} />}
                       <EventPill what={event.what} /> <OutcomePill outcome={event.outcome} /> {trimSentence(event.text)}
                       <Repeats {...event} />
                       {event.keys.length > KEYS_MAX ? (

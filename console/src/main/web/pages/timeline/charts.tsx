@@ -17,13 +17,17 @@ export function useKeyTimeline(
   return useLive(api`envs/${environment}/apps/${application}/tune/timeline`, { file, cluster, key, limit: 500 }, 15);
 }
 
+/** Returns the changes of a key. The value of a removed key is null. */
 function listValues(entries: TimelineEntry[]) {
   return entries
-    .flatMap(({ time, value }) => (value === undefined ? [] : [{ time: Date.parse(time), value }]))
+    .flatMap(({ time, value, removed }) =>
+      value === undefined && !removed ? [] : [{ time: Date.parse(time), value: value ?? null }],
+    )
     .filter(({ value }, i, all) => value !== all[i - 1]?.value);
 }
 
-const shorten = (text: string) => (text.length > 9 ? `${text.slice(0, 8)}…` : text);
+const shorten = (text: string | null) =>
+  text === null ? t.keyRemoved : text.length > 9 ? `${text.slice(0, 8)}…` : text;
 
 /** Returns a chart mark for each change of a key's value. */
 export function listValueChanges(entries: TimelineEntry[]) {
@@ -66,12 +70,17 @@ export function ValueChart({
   const values = listValues(entries).filter((_, i, all) => (all[i + 1]?.time ?? Infinity) > since);
   const last = values.at(-1);
   if (!last) return null;
-  const levels = [...new Set(values.map(({ value }) => value))];
+  const levels = [...new Set(values.flatMap(({ value }) => value ?? []))];
   const numeric = levels.every((value) => value !== "" && Number.isFinite(Number(value)));
-  const points = [...values, { ...last, time: Math.max(until, last.time + 1) }].map(({ time, value }): Point => [
-    Math.max(time, since),
-    numeric ? Number(value) : levels.indexOf(value) + 1,
-  ]);
+  const toLevel = (value: string | null) =>
+    value === null ? null : numeric ? Number(value) : levels.indexOf(value) + 1;
+  const points = [...values, { ...last, time: Math.max(until, last.time + 1) }].flatMap(
+    ({ time, value }, i): Point[] => {
+      const point: Point = [Math.max(time, since), toLevel(value)];
+      // The previous step needs an end point before a gap.
+      return value === null && i > 0 ? [[time - 1, toLevel(values[i - 1]!.value)], point] : [point];
+    },
+  );
   return (
     <Chart
       label={name}

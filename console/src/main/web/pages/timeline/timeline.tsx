@@ -62,7 +62,11 @@ export function KeyTimelinePage({ file, name, query }: { file: Coordinate; name:
                 empty={t.nothingThen}
                 columns={[
                   { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
-                  { title: t.value, cell: ({ value }) => value !== undefined && <ValueChange after={value} /> },
+                  {
+                    title: t.value,
+                    cell: ({ value, removed }) =>
+                      removed ? t.keyRemoved : value !== undefined && <ValueChange after={value} />,
+                  },
                   { title: t.author, kind: "narrow soft", cell: ({ by }) => by },
                   {
                     title: t.details,

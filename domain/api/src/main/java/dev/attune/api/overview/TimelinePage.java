@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record TimelinePage(
         List<Entry> entries,
         @JsonPropertyDescription("The start of the next page; null on the last page.") @Nullable String before) {
-    /** A release, a decision or a rollout. */
+    /** A release, a deletion, a decision or a rollout. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Entry(
             String time,
@@ -28,5 +28,11 @@ public record TimelinePage(
     /** The cause of an entry. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Origin(
-            @Nullable Long rollout, @Nullable String change, @Nullable String policy, @Nullable Long decision) {}
+            @Nullable Long rollout,
+            @Nullable String change,
+            @Nullable String policy,
+            @Nullable Long decision,
+            @JsonPropertyDescription(
+                            "When a promoted canary release was written. The entry has the time of the promotion.")
+                    @Nullable String canarySince) {}
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The history of a key, oldest first. */
 public record KeyTimeline(List<Entry> entries) {
-    /** A release or a decision. */
+    /** A release, a deletion or a decision. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Entry(
             String time,
@@ -15,5 +15,6 @@ public record KeyTimeline(List<Entry> entries) {
             String by,
             String text,
             long number,
-            @JsonPropertyDescription("Absent if the value did not change.") @Nullable String value) {}
+            @JsonPropertyDescription("Absent if the value did not change or was removed.") @Nullable String value,
+            @JsonPropertyDescription("True if the key was removed or its file was deleted; otherwise absent.") @Nullable Boolean removed) {}
 }

@@ -60,6 +60,91 @@ final class TimelineTest extends SharedNodeFixture {
         assertThat(seen).isEqualTo(all);
     }
 
+    @Test
+    void forcedPromotionOfAnOldCanary_isListedOnce_whenItBecameCurrent() throws Exception {
+        String file = "canary/apps/orders/files/a.yaml";
+        step("PUT", file, "v: 1");
+        step("PUT", file + "/gray/g", "{\"text\": \"v: 2\", \"percent\": 1}");
+        for (int i = 3; i <= 203; i++) step("PUT", file, "v: " + i);
+        step("POST", file + "/gray/g/promote?force=true", "");
+
+        assertThat(listEvents("canary", 50))
+                .hasSize(203)
+                .startsWith("NORMAL 203>2", "NORMAL 202>203")
+                .endsWith("NORMAL 1>3", "NORMAL >1");
+        assertThat(callEnvs("GET", "canary/apps/orders/timeline", "").findValues("canarySince"))
+                .hasSize(1);
+        assertThat(listValues("canary")).endsWith("NORMAL 203", "NORMAL 2");
+
+        step("DELETE", file, "");
+        assertThat(listEvents("canary", 50)).startsWith("DELETED 2>", "NORMAL 203>2");
+    }
+
+    @Test
+    void deletion_isListed_alsoAfterTheFileIsCreatedAgain() throws Exception {
+        String file = "gone/apps/orders/files/a.yaml";
+        step("PUT", file, "v: 1");
+        step("DELETE", file, "");
+
+        assertThat(listEvents("gone", 1)).containsExactly("DELETED 1>", "NORMAL >1");
+        assertThat(listValues("gone")).containsExactly("NORMAL 1", "DELETED removed");
+
+        step("PUT", file, "v: 1");
+        step("PUT", file, "w: 1");
+        assertThat(listEvents("gone", 1)).containsExactly("NORMAL 1>", "NORMAL >1", "DELETED 1>", "NORMAL >1");
+        assertThat(listValues("gone")).containsExactly("NORMAL 1", "DELETED removed", "NORMAL 1", "NORMAL removed");
+    }
+
+    @Test
+    void abortedCreation_isNoDeletion_butADeletingRolloutIs() throws Exception {
+        String files = "\"files\": [{\"application\": \"orders\", \"file\": \"a.yaml\", ";
+        step(
+                "POST",
+                "undone/rollouts",
+                "{\"strategy\": \"progressive\", \"stages\": [{\"count\": 1, \"seconds\": 3600}], " + files
+                        + "\"text\": \"v: 1\"}]}");
+        step("POST", "undone/rollouts/1/abort", "");
+        step("GET", "undone/rollouts/1?wait=30", "");
+        assertThat(listEvents("undone", 50)).noneMatch(each -> each.startsWith("DELETED"));
+
+        step("PUT", "undone/apps/orders/files/a.yaml", "v: 2");
+        step("POST", "undone/rollouts?wait=30", "{\"strategy\": \"immediate\", " + files + "\"delete\": true}]}");
+        assertThat(listValues("undone")).containsExactly("ABORTED ", "NORMAL 2", "DELETED removed");
+        assertThat(callEnvs("GET", "undone/apps/orders/timeline", "")
+                        .at("/entries/0/rollout")
+                        .asLong())
+                .isEqualTo(2);
+    }
+
+    /** Sends a request, and lets its millisecond pass so that the order of events is defined. */
+    private void step(String method, String path, String body) throws Exception {
+        callEnvs(method, path, body);
+        long now = System.currentTimeMillis();
+        while (System.currentTimeMillis() == now) Thread.onSpinWait();
+    }
+
+    private List<String> listEvents(String environment, int limit) throws Exception {
+        List<String> events = new ArrayList<>();
+        for (String before = ""; ; ) {
+            JsonNode page = callEnvs("GET", environment + "/apps/orders/timeline?limit=" + limit + before, "");
+            for (JsonNode each : page.get("entries"))
+                events.add(each.get("what").asText() + " "
+                        + each.at("/keys/0/before").asText() + ">"
+                        + each.at("/keys/0/after").asText());
+            if (page.get("before").isNull()) return events;
+            before = "&before=" + page.get("before").asText();
+        }
+    }
+
+    private List<String> listValues(String environment) throws Exception {
+        return callEnvs("GET", environment + "/apps/orders/tune/timeline?file=a.yaml&key=v", "")
+                .get("entries")
+                .valueStream()
+                .map(each -> each.get("what").asText() + " "
+                        + (each.has("removed") ? "removed" : each.path("value").asText()))
+                .toList();
+    }
+
     private JsonNode callEnvs(String method, String path, String body) throws Exception {
         return callOk(method, "/api/v1/envs/" + path, body);
     }

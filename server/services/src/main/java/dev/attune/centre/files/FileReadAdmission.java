@@ -45,12 +45,13 @@ public final class FileReadAdmission {
 
     /** Admits a read that parses and compares files. If they are large, it reserves the memory for that, or fails with {@code OVERLOADED}. */
     public CompletableFuture<Void> admitComparison(KeyRange pointers, Reservation memory) {
-        return measure(pointers).thenAccept(bytes -> {
-            if (bytes <= LargeWork.BYTES) return;
-            if (LargeWork.isBacklogged()) throw LargeWork.refusal();
-            // The files are compared one at a time.
-            memory.require(Math.min(bytes, FileService.TEXT_BYTES_MAX) * MemoryBudget.PARSE_WEIGHT);
-        });
+        return measure(pointers, (file, pointer) -> pointer.isDeleted() ? Set.of(pointer.latest()) : pointer.served())
+                .thenAccept(bytes -> {
+                    if (bytes <= LargeWork.BYTES) return;
+                    if (LargeWork.isBacklogged()) throw LargeWork.refusal();
+                    // The files are compared one at a time.
+                    memory.require(Math.min(bytes, FileService.TEXT_BYTES_MAX) * MemoryBudget.PARSE_WEIGHT);
+                });
     }
 
     /** Admits a request that parses the current release of one file, as {@link #admit} does. */

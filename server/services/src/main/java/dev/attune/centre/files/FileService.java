@@ -417,6 +417,7 @@ public final class FileService {
                         releases,
                         gray,
                         resolved,
+                        outcomes.activations(),
                         rules,
                         formats,
                         pointer.stable(),

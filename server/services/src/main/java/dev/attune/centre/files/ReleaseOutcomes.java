@@ -1,6 +1,8 @@
 package dev.attune.centre.files;
 
+import dev.attune.centre.files.ReleaseOutcome.Deletion;
 import dev.attune.centre.files.ReleaseOutcome.State;
+import dev.attune.centre.files.RolloutIndexCache.Delivery;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.release.FileKeys;
@@ -19,6 +21,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which releases of one file were ever current. The evidence is the rollout of a release, its promotion, and
@@ -33,7 +36,8 @@ public final class ReleaseOutcomes {
     private final NavigableMap<Long, Entry> releases = new TreeMap<>();
     private final Set<Long> replaced = new HashSet<>();
     private final Map<Long, Promotion> promotions = new HashMap<>();
-    private final Map<Long, RolloutRecord> rollouts = new HashMap<>();
+    private final Map<Long, Delivery> rollouts = new HashMap<>();
+    private final Map<Long, Long> activations = new HashMap<>();
 
     private record Entry(long number, long parent, boolean gray, long timeMillis) {}
 
@@ -71,7 +75,7 @@ public final class ReleaseOutcomes {
                 .thenAccept(found -> found.forEach(this::addPromotion))
                 .thenCompose(done -> index.find(reads, file, level))
                 .thenApply(found -> {
-                    rollouts.putAll(found);
+                    found.forEach(this::addRollout);
                     Map<Long, ReleaseOutcome> outcomes = new HashMap<>();
                     for (Entry each : wanted) outcomes.put(each.number, decide(each));
                     return outcomes;
@@ -82,20 +86,82 @@ public final class ReleaseOutcomes {
         Promotion promotion = Promotion.decode(stored.value());
         promotions.put(promotion.release(), promotion);
         replaced.add(promotion.replaced());
+        activations.put(promotion.release(), promotion.timeMillis());
+    }
+
+    private void addRollout(long release, Delivery delivery) {
+        rollouts.put(release, delivery);
+        if (release > 0 && stateOf(delivery.rollout()) == State.RELEASED)
+            activations.put(release, delivery.rollout().times().phaseMillis());
+    }
+
+    /** Returns the times at which promotions and rollouts made releases current, by release number. Call {@link #resolve} first. */
+    Map<Long, Long> activations() {
+        return activations;
     }
 
     private ReleaseOutcome decide(Entry release) {
-        RolloutRecord rollout = rollouts.get(release.number);
-        if (rollout != null) {
-            Phase phase = rollout.phase();
-            if (phase == Phase.COMMITTED || phase == Phase.DO_COMMIT)
-                return new ReleaseOutcome(State.RELEASED, rollout.times().phaseMillis());
-            return new ReleaseOutcome(
-                    phase.isEnd() || phase.isUndo() ? State.ABORTED : State.PENDING, release.timeMillis);
-        }
+        Delivery delivery = rollouts.get(release.number);
         Promotion promotion = promotions.get(release.number);
-        if (promotion != null) return new ReleaseOutcome(State.RELEASED, promotion.timeMillis());
-        return new ReleaseOutcome(decideByParents(release), release.timeMillis);
+        State state = decideByParents(release);
+        long before = release.parent;
+        if (delivery != null) {
+            state = stateOf(delivery.rollout());
+            if (state == State.RELEASED) before = delivery.replaced();
+        } else if (promotion != null) {
+            state = State.RELEASED;
+            before = promotion.replaced();
+        }
+        return new ReleaseOutcome(
+                state,
+                activations.getOrDefault(release.number, release.timeMillis),
+                before,
+                findDeletion(release, state));
+    }
+
+    private static State stateOf(RolloutRecord rollout) {
+        Phase phase = rollout.phase();
+        if (phase == Phase.COMMITTED || phase == Phase.DO_COMMIT) return State.RELEASED;
+        return phase.isEnd() || phase.isUndo() ? State.ABORTED : State.PENDING;
+    }
+
+    /** Returns the deletion between this release and the next, or null. A release without a parent shows that the file was absent. */
+    private @Nullable Deletion findDeletion(Entry release, State state) {
+        Map.Entry<Long, Entry> higher = releases.higherEntry(release.number);
+        Entry next = higher == null ? null : higher.getValue();
+        if ((next == null ? pointer.stable() : next.parent) != 0) return null;
+        long untilMillis = next == null ? Long.MAX_VALUE : next.timeMillis;
+        long current = state == State.RELEASED && activations.getOrDefault(release.number, 0L) <= untilMillis
+                ? release.number
+                : release.parent;
+        // If the releases in between were purged, the deleted content is unknown.
+        long newest = next == null ? pointer.latest() : next.number - 1;
+        if (current != 0 && newest > release.number) current = newest;
+        long sinceMillis = release.timeMillis;
+        for (Map.Entry<Long, Long> each : activations.entrySet())
+            if (each.getValue() >= sinceMillis && each.getValue() <= untilMillis) {
+                current = each.getKey();
+                sinceMillis = each.getValue();
+            }
+        if (current == 0) return null;
+
+        Delivery deleting = rollouts.get(0L);
+        if (deleting != null && deleting.replaced() == current && stateOf(deleting.rollout()) == State.RELEASED) {
+            RolloutRecord by = deleting.rollout();
+            return new Deletion(
+                    current,
+                    by.times().phaseMillis(),
+                    by.plan().author(),
+                    by.plan().message(),
+                    by.number());
+        }
+        if (next == null) return new Deletion(current, pointer.timeMillis(), pointer.author(), "", 0);
+        return new Deletion(
+                current,
+                untilMillis - 1,
+                "",
+                "Deleted before this time. The audit log has the exact time and the author.",
+                0);
     }
 
     /** Old rollouts are not retained. The next release shows whether an older release stayed current. */

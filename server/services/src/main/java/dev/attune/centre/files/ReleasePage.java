@@ -11,6 +11,7 @@ import java.util.Set;
  * @param <T> what was kept of each release
  * @param gray numbers of those that were released to the instances of a gray rule only
  * @param outcomes whether each release was ever current, by its number
+ * @param activations when promotions and rollouts made releases current, by release number; also for other pages
  * @param rules the gray rule that gives a release now, by its number
  * @param formats the format of each release, by its number
  * @param current number of the current release, 0 when the file is deleted
@@ -21,6 +22,7 @@ public record ReleasePage<T>(
         List<T> releases,
         Set<Long> gray,
         Map<Long, ReleaseOutcome> outcomes,
+        Map<Long, Long> activations,
         Map<Long, String> rules,
         Map<Long, Format> formats,
         long current,
@@ -30,6 +32,7 @@ public record ReleasePage<T>(
         releases = List.copyOf(releases);
         gray = Set.copyOf(gray);
         outcomes = Map.copyOf(outcomes);
+        activations = Map.copyOf(activations);
         rules = Map.copyOf(rules);
         formats = Map.copyOf(formats);
     }

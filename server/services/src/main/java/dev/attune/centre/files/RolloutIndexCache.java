@@ -34,8 +34,11 @@ public final class RolloutIndexCache {
     /** @param versions the keys and revisions of the records */
     private record Index(List<KeyValue> versions, CompletableFuture<DecodedRollouts> decoded) {}
 
+    /** A rollout, and the release of one file that it replaces. */
+    record Delivery(RolloutRecord rollout, long replaced) {}
+
     /** Completes with the file's rollouts by the release that each one delivers. */
-    CompletableFuture<Map<Long, RolloutRecord>> find(KeyspaceClient reads, Coordinate file, ReadLevel level) {
+    CompletableFuture<Map<Long, Delivery>> find(KeyspaceClient reads, Coordinate file, ReadLevel level) {
         return read(reads, file.environment(), level).thenApply(all -> all.byFile.getOrDefault(file, Map.of()));
     }
 
@@ -65,7 +68,7 @@ public final class RolloutIndexCache {
 
     private static final class DecodedRollouts {
         private final List<RolloutRecord> records = new ArrayList<>();
-        private final Map<Coordinate, Map<Long, RolloutRecord>> byFile = new HashMap<>();
+        private final Map<Coordinate, Map<Long, Delivery>> byFile = new HashMap<>();
         private int endedFiles;
         private long endedBytes;
 
@@ -83,7 +86,8 @@ public final class RolloutIndexCache {
             }
             records.add(record);
             for (FileMove move : record.plan().files())
-                byFile.computeIfAbsent(move.file(), file -> new TreeMap<>()).putIfAbsent(move.after(), record);
+                byFile.computeIfAbsent(move.file(), file -> new TreeMap<>())
+                        .putIfAbsent(move.after(), new Delivery(record, move.before()));
         }
     }
 }

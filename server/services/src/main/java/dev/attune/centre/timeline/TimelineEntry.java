@@ -7,8 +7,9 @@ import java.util.List;
 /**
  * Something that happened to a file.
  *
- * @param what the kind of a release, the outcome of a decision, or the phase that a rollout is in or ended with
+ * @param what the kind of a release, {@code DELETED}, the outcome of a decision, or the phase that a rollout is in or ended with
  * @param number of the release; 0 when none was made
+ * @param replaced the release that the keys are compared with; 0 for none
  * @param keys that are others since; secrets are masked
  * @param outcome whether the release became current, as the API names it; empty when no release was made
  * @param by what it was brought about
@@ -20,6 +21,7 @@ public record TimelineEntry(
         String author,
         String text,
         long number,
+        long replaced,
         List<KeyDiff.Entry> keys,
         Origin by,
         String outcome) {
@@ -30,24 +32,29 @@ public record TimelineEntry(
      * @param change its id; empty for none
      * @param policy its name; empty for none
      * @param decision of the policy; 0 for none
+     * @param canaryMillis when a promoted release was written for its canary rule; 0 for other releases
      */
-    public record Origin(long rollout, String change, String policy, long decision) {
-        static final Origin NONE = new Origin(0, "", "", 0);
+    public record Origin(long rollout, String change, String policy, long decision, long canaryMillis) {
+        static final Origin NONE = new Origin(0, "", "", 0, 0);
 
         Origin ofRollout(long number) {
-            return new Origin(number, change, policy, decision);
+            return new Origin(number, change, policy, decision, canaryMillis);
+        }
+
+        Origin ofCanary(long millis) {
+            return new Origin(rollout, change, policy, decision, millis);
         }
 
         Origin ofChange(String id) {
-            return new Origin(rollout, id, policy, decision);
+            return new Origin(rollout, id, policy, decision, canaryMillis);
         }
 
         Origin ofDecision(Decided made) {
-            return new Origin(rollout, change, made.policy(), made.number());
+            return new Origin(rollout, change, made.policy(), made.number(), canaryMillis);
         }
     }
 
     TimelineEntry withKeys(List<KeyDiff.Entry> changed) {
-        return new TimelineEntry(atMillis, file, what, author, text, number, changed, by, outcome);
+        return new TimelineEntry(atMillis, file, what, author, text, number, replaced, changed, by, outcome);
     }
 }

@@ -19,8 +19,13 @@ final class TimelinePageBuilder {
         this.limit = limit;
     }
 
+    /** Returns whether an entry of this time can still be on the page. */
+    boolean covers(long millis) {
+        return millis < beforeMillis && millis >= fromMillis;
+    }
+
     void add(TimelineEntry entry) {
-        if (entry.atMillis() >= beforeMillis || entry.atMillis() < fromMillis) return;
+        if (!covers(entry.atMillis())) return;
         byTime.computeIfAbsent(entry.atMillis(), time -> new ArrayList<>()).add(entry);
         size++;
         if (size - byTime.firstEntry().getValue().size() >= limit) dropBefore(byTime.firstKey() + 1);

@@ -35,7 +35,7 @@ public final class TimelineRoutes implements Routes {
                 .query("limit", "about how many entries, 1 to 500; 50 when absent")
                 .returns(200, TimelinePage.class)
                 .summary("What happened to the files of an application, newest first: releases with the keys that they"
-                        + " changed and the rollout, change or decision that brought them; decisions of policies that made"
+                        + " changed and the rollout, change or decision that brought them; deletions; decisions of policies that made"
                         + " none; rollouts that are under way or went back."));
     }
 
@@ -73,6 +73,7 @@ public final class TimelineRoutes implements Routes {
                         positiveOrNull(by.rollout()),
                         emptyToNull(by.change()),
                         by.decision() > 0 ? by.policy() : null,
-                        positiveOrNull(by.decision())));
+                        positiveOrNull(by.decision()),
+                        timeOrNull(by.canaryMillis())));
     }
 }

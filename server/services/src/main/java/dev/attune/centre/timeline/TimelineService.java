@@ -6,6 +6,8 @@ import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.files.FileListing;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileView;
+import dev.attune.centre.files.ReleaseOutcome;
+import dev.attune.centre.files.ReleaseOutcome.Deletion;
 import dev.attune.centre.files.ReleasePage;
 import dev.attune.centre.files.RolloutHistory;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -32,9 +34,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * What happened to an application: its releases with what brought them, decisions of policies that changed nothing, and
+ * What happened to an application: its releases with what brought them, deletions, decisions of policies that changed nothing, and
  * rollouts that did not end well. Callable from any thread; never blocks.
  */
 public final class TimelineService {
@@ -88,18 +91,21 @@ public final class TimelineService {
             Principal caller, String environment, String application, long beforeMillis, int limit) {
         TimelinePageBuilder page = new TimelinePageBuilder(beforeMillis, limit);
         return files.list(caller, environment, application, ReadLevel.LINEARIZABLE)
+                .thenCompose(present -> files.listDeleted(
+                                caller, environment, application, ReadLevel.atLeast(present.revision()))
+                        .thenApply(deleted -> new FileListing(
+                                deleted.revision(),
+                                Stream.concat(present.files().stream(), deleted.files().stream())
+                                        .toList())))
                 .thenCompose(listing -> {
-                    ReadLevel level = ReadLevel.atLeast(listing.revision());
+                    ReleaseReader reader =
+                            new ReleaseReader(caller, ReadLevel.atLeast(listing.revision()), beforeMillis, page);
                     // One file at a time, so that the memory does not grow with the number of files.
                     CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-                    for (FileListing.Entry each : listing.files()) {
-                        Coordinate file = each.file();
-                        all = all.thenCompose(done -> releases(caller, file, 0, beforeMillis, level))
-                                .thenAccept(read -> {
-                                    page.dropBefore(read.completeMillis);
-                                    read.entries.forEach(page::add);
-                                });
-                    }
+                    for (Coordinate file : listing.files().stream()
+                            .map(FileListing.Entry::file)
+                            .distinct()
+                            .toList()) all = all.thenCompose(done -> reader.read(file, 0));
                     return all;
                 })
                 .thenCompose(done -> completePage(caller, environment, application, page));
@@ -128,30 +134,46 @@ public final class TimelineService {
         });
     }
 
-    /**
-     * Releases of one file.
-     *
-     * @param completeMillis all releases from this moment on are among them; 0 for every one there is
-     */
-    private record Releases(List<TimelineEntry> entries, long completeMillis) {}
+    /** Adds releases and deletions to one page. */
+    private final class ReleaseReader {
+        private final Principal caller;
+        private final ReadLevel level;
+        private final long beforeMillis;
+        private final TimelinePageBuilder page;
 
-    private CompletableFuture<Releases> releases(
-            Principal caller, Coordinate file, long before, long beforeMillis, ReadLevel level) {
-        return files.history(caller, file, before, RELEASES, level, ReleaseSummary::of)
-                .thenCompose(history -> {
-                    List<ReleaseSummary> read = history.releases();
-                    boolean more = history.before() > 0;
-                    List<ReleaseSummary> wanted = read.stream()
-                            .dropWhile(each -> each.timeMillis() >= beforeMillis)
-                            .toList();
-                    if (more && wanted.isEmpty()) return releases(caller, file, history.before(), beforeMillis, level);
-                    long oldest = more ? wanted.get(wanted.size() - 1).timeMillis() : 0;
-                    return CompletableFuture.completedFuture(new Releases(
-                            wanted.stream()
-                                    .map(each -> each.toEntry(file, history))
-                                    .toList(),
-                            oldest));
-                });
+        ReleaseReader(Principal caller, ReadLevel level, long beforeMillis, TimelinePageBuilder page) {
+            this.caller = caller;
+            this.level = level;
+            this.beforeMillis = beforeMillis;
+            this.page = page;
+        }
+
+        CompletableFuture<Void> read(Coordinate file, long before) {
+            return addReleases(file, before, RELEASES).thenCompose(history -> {
+                if (history.before() == 0) return CompletableFuture.completedFuture(null);
+                List<ReleaseSummary> read = history.releases();
+                long oldestMillis = read.isEmpty()
+                        ? beforeMillis
+                        : read.get(read.size() - 1).timeMillis();
+                if (oldestMillis >= beforeMillis) return read(file, history.before());
+                page.dropBefore(oldestMillis);
+                // An older release may have become current during the time that this page covers.
+                CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+                for (Map.Entry<Long, Long> each : history.activations().entrySet())
+                    if (each.getKey() < history.before() && page.covers(each.getValue()))
+                        all = all.thenCompose(done -> addReleases(file, each.getKey() + 1, 1))
+                                .thenAccept(added -> {});
+                return all;
+            });
+        }
+
+        private CompletableFuture<ReleasePage<ReleaseSummary>> addReleases(Coordinate file, long before, int limit) {
+            return files.history(caller, file, before, limit, level, ReleaseSummary::of)
+                    .thenApply(history -> {
+                        history.releases().forEach(each -> each.addTo(page, file, history));
+                        return history;
+                    });
+        }
     }
 
     /** A release without its content, which is read only if the release is on the page. */
@@ -161,12 +183,33 @@ public final class TimelineService {
                     release.number(), release.timeMillis(), release.kind().name(), release.author(), release.message());
         }
 
-        TimelineEntry toEntry(Coordinate file, ReleasePage<?> history) {
-            String outcome = Objects.requireNonNull(history.outcomes().get(number))
-                    .state()
-                    .word();
-            return new TimelineEntry(
-                    timeMillis, file, kind, author, message, number, List.of(), TimelineEntry.Origin.NONE, outcome);
+        void addTo(TimelinePageBuilder page, Coordinate file, ReleasePage<?> history) {
+            ReleaseOutcome outcome = Objects.requireNonNull(history.outcomes().get(number));
+            Deletion deletion = outcome.deletion();
+            if (deletion != null)
+                page.add(new TimelineEntry(
+                        deletion.timeMillis(),
+                        file,
+                        Deletion.EVENT,
+                        deletion.author(),
+                        deletion.message(),
+                        0,
+                        deletion.release(),
+                        List.of(),
+                        TimelineEntry.Origin.NONE.ofRollout(deletion.rollout()),
+                        ""));
+            boolean promoted = outcome.wasCurrent() && history.gray().contains(number);
+            page.add(new TimelineEntry(
+                    outcome.timeMillis(),
+                    file,
+                    kind,
+                    author,
+                    message,
+                    number,
+                    outcome.replaced(),
+                    List.of(),
+                    TimelineEntry.Origin.NONE.ofCanary(promoted ? timeMillis : 0),
+                    outcome.state().word()));
         }
     }
 
@@ -198,10 +241,9 @@ public final class TimelineService {
 
         private CompletableFuture<Void> add(TimelineEntry entry) {
             if (full && mayEndBefore(entry)) return CompletableFuture.completedFuture(null);
-            if (entry.number() == 0)
-                return CompletableFuture.completedFuture(entry).thenAccept(same -> append(entry, List.of()));
-            return files.read(caller, entry.file(), entry.number(), ReadLevel.STALE)
-                    .thenCompose(after -> compareWithParent(entry.file(), after))
+            return readKeys(entry.file(), entry.replaced())
+                    .thenCompose(before ->
+                            readKeys(entry.file(), entry.number()).thenApply(after -> KeyDiff.between(before, after)))
                     .exceptionally(failure -> {
                         // A release may have been purged, or removed by retention.
                         if (Problems.unwrap(failure) instanceof AttuneException known
@@ -242,12 +284,10 @@ public final class TimelineService {
             else memory.require(resultBytes);
         }
 
-        private CompletableFuture<List<KeyDiff.Entry>> compareWithParent(Coordinate file, FileView after) {
-            long parent = after.release().parent();
-            CompletableFuture<Map<String, String>> before = parent == 0
+        private CompletableFuture<Map<String, String>> readKeys(Coordinate file, long release) {
+            return release == 0
                     ? CompletableFuture.completedFuture(Map.of())
-                    : files.read(caller, file, parent, ReadLevel.STALE).thenApply(view -> parseKeys(file, view));
-            return before.thenApply(keys -> KeyDiff.between(keys, parseKeys(file, after)));
+                    : files.read(caller, file, release, ReadLevel.STALE).thenApply(view -> parseKeys(file, view));
         }
 
         private Map<String, String> parseKeys(Coordinate file, FileView view) {
@@ -266,6 +306,7 @@ public final class TimelineService {
                         each.outcome(),
                         each.policy(),
                         each.sentence(),
+                        0,
                         0,
                         List.of(),
                         TimelineEntry.Origin.NONE.ofDecision(each),
@@ -286,6 +327,7 @@ public final class TimelineService {
                             each.plan().author(),
                             each.reason().isEmpty() ? each.plan().message() : each.reason(),
                             0,
+                            0,
                             List.of(),
                             TimelineEntry.Origin.NONE.ofRollout(each.number()),
                             ""));
@@ -298,7 +340,7 @@ public final class TimelineService {
 
         Origins(List<TimelineEntry> entries) {
             for (TimelineEntry each : entries)
-                if (each.number() > 0) byRelease.put(key(each.file(), each.number()), TimelineEntry.Origin.NONE);
+                if (each.number() > 0) byRelease.put(key(each.file(), each.number()), each.by());
         }
 
         void rollout(RolloutRecord rollout) {
@@ -333,6 +375,7 @@ public final class TimelineService {
                     each.author(),
                     each.text(),
                     each.number(),
+                    each.replaced(),
                     each.keys(),
                     byRelease.getOrDefault(key(each.file(), each.number()), each.by()),
                     each.outcome());

@@ -59,6 +59,6 @@ final class TimelinePageBuilderTest {
 
     private static TimelineEntry createEntry(long atMillis, long number) {
         Coordinate file = new Coordinate("prod", "orders", "default", "a.yaml");
-        return new TimelineEntry(atMillis, file, "", "", "", number, List.of(), TimelineEntry.Origin.NONE, "");
+        return new TimelineEntry(atMillis, file, "", "", "", number, 0, List.of(), TimelineEntry.Origin.NONE, "");
     }
 }

@@ -30,12 +30,21 @@ final class KeyChart {
                 double value = Double.parseDouble(each.value());
                 if (Double.isFinite(value)) numbers.add(new double[] {each.atMillis(), value});
             } catch (NumberFormatException e) {
-                // A word has no height.
+                // A word or a removed key has no height, and leaves a gap.
+                if (!numbers.isEmpty()) numbers.add(new double[] {each.atMillis(), Double.NaN});
             }
         }
         if (numbers.isEmpty() || width < 1) return "";
-        double least = numbers.stream().mapToDouble(each -> each[1]).min().orElse(0);
-        double greatest = numbers.stream().mapToDouble(each -> each[1]).max().orElse(0);
+        double least = numbers.stream()
+                .mapToDouble(each -> each[1])
+                .filter(Double::isFinite)
+                .min()
+                .orElse(0);
+        double greatest = numbers.stream()
+                .mapToDouble(each -> each[1])
+                .filter(Double::isFinite)
+                .max()
+                .orElse(0);
         double start = numbers.get(0)[0];
         double length = Math.max(1, untilMillis - start);
         StringBuilder line = new StringBuilder();
@@ -45,7 +54,7 @@ final class KeyChart {
             double end = start + length * (column + 1) / width;
             while (next < numbers.size() && numbers.get(next)[0] <= end) value = numbers.get(next++)[1];
             double height = greatest > least ? (value - least) / (greatest - least) : 0;
-            line.append(LEVELS.charAt((int) Math.round(height * (LEVELS.length() - 1))));
+            line.append(Double.isNaN(value) ? '·' : LEVELS.charAt((int) Math.round(height * (LEVELS.length() - 1))));
         }
         return line + "  " + shown(least) + " to " + shown(greatest);
     }

@@ -1,6 +1,5 @@
 package dev.attune.cli.command.tuning;
 
-import static dev.attune.api.ApiValues.orEmpty;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.attune.api.tuning.BacktestResponse;
@@ -81,12 +80,12 @@ final class TuneReportCommands {
             List<KeyChart.Point> points = new ArrayList<>();
             Table table = Table.of("TIME", "VALUE", "WHAT", "BY", "REASON");
             for (var each : all.entries()) {
-                String value = orEmpty(each.value());
-                if (!value.isEmpty())
+                String value = each.removed() != null ? "(removed)" : each.value();
+                if (value != null)
                     points.add(new KeyChart.Point(Instant.parse(each.time()).toEpochMilli(), value));
                 table.row(
                         TimeFormatter.show(each.time()),
-                        value.isEmpty() ? "·" : value,
+                        requireNonNullElse(value, "·"),
                         each.what(),
                         each.by(),
                         each.text());

@@ -112,6 +112,7 @@ final class TuneStatusCommand implements Callable<Integer> {
         for (KeyTimeline.Entry entry :
                 client.get(path, KeyTimeline.class).body().entries())
             if (entry.value() != null) values.add(new Value(entry.time(), entry.value()));
+            else if (entry.removed() != null) values.add(new Value(entry.time(), "(removed)"));
         return values;
     }
 

@@ -22,6 +22,12 @@ class KeyChartTest {
     }
 
     @Test
+    void removedKey_leavesAGap() {
+        assertThat(KeyChart.draw(List.of(new Point(0, "8"), new Point(60, "(removed)")), 100, 4))
+                .isEqualTo("▁▁··  8 to 8");
+    }
+
+    @Test
     void words_haveNoChart() {
         assertThat(KeyChart.draw(List.of(new Point(0, "INFO"), new Point(1, "WARN")), 9, 5))
                 .isEmpty();

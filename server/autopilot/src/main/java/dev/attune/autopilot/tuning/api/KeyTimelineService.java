@@ -1,6 +1,5 @@
 package dev.attune.autopilot.tuning.api;
 
-import static dev.attune.api.ApiValues.emptyToNull;
 import static dev.attune.api.ApiValues.time;
 
 import dev.attune.access.Principal;
@@ -26,6 +25,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a key was over time, by whom and why: what people released beside what policies decided. */
 public final class KeyTimelineService {
@@ -39,10 +40,15 @@ public final class KeyTimelineService {
         this.views = views;
     }
 
-    /** A line of it; {@code value} is empty when nothing changed. */
-    private record Line(long atMillis, String what, String by, String value, String text, long number) {
+    /** An entry. The value is null if it did not change or was removed. */
+    private record Line(
+            long atMillis, String what, String by, @Nullable String value, String text, long number, boolean removed) {
+        Line(long atMillis, String what, String by, String text, long number) {
+            this(atMillis, what, by, null, text, number, false);
+        }
+
         boolean repeats(Line other) {
-            return value.isEmpty() && by.equals(other.by) && text.equals(other.text);
+            return value == null && !removed && by.equals(other.by) && text.equals(other.text);
         }
     }
 
@@ -52,36 +58,49 @@ public final class KeyTimelineService {
         return reads.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE).thenCompose(found -> {
             Pointer pointer = found.map(Pointer::decode)
                     .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "There is no file " + file + "."));
-            return views.released(file, key, pointer.latest(), RELEASES_MAX).thenCompose(releases -> {
+            return readReleases(file, key, pointer).thenCompose(releases -> {
                 List<Line> lines = released(releases);
                 return decided(caller, file, key, limit, lines).thenApply(done -> toTimeline(lines, limit));
             });
         });
     }
 
+    /** Reads the newest releases and the current release, which can be much older if it is a promoted canary. */
+    private CompletableFuture<List<PolicyQueryService.Released>> readReleases(
+            Coordinate file, String key, Pointer pointer) {
+        var newest = views.released(file, key, pointer.latest(), RELEASES_MAX);
+        if (pointer.isDeleted() || pointer.stable() > pointer.latest() - RELEASES_MAX) return newest;
+        return newest.thenCompose(read -> views.released(file, key, pointer.stable(), 1)
+                .thenApply(current -> Stream.concat(current.stream(), read.stream())
+                        .sorted(Comparator.comparingLong(PolicyQueryService.Released::timeMillis))
+                        .toList()));
+    }
+
     /** Only releases that changed the key. */
     private static List<Line> released(List<PolicyQueryService.Released> releases) {
         List<Line> lines = new ArrayList<>();
-        String before = null;
+        PolicyQueryService.Released before = null;
         for (PolicyQueryService.Released each : releases) {
             String value = Objects.requireNonNullElse(each.value(), "");
-            if (before != null && value.equals(before)) continue;
+            if (before != null && Objects.equals(each.value(), before.value())) continue;
             if (each.outcome() != ReleaseOutcome.State.RELEASED) {
                 // An event without a value, so that the line of values follows what was current.
                 String text = Secrets.mask(value) + " (release " + each.number() + ", "
                         + each.outcome().word() + ") " + each.message();
-                lines.add(new Line(
-                        each.timeMillis(), each.outcome().name(), each.author(), "", text.strip(), each.number()));
+                lines.add(
+                        new Line(each.timeMillis(), each.outcome().name(), each.author(), text.strip(), each.number()));
                 continue;
             }
-            before = value;
+            boolean removed = before != null && each.value() == null;
+            before = each;
             lines.add(new Line(
                     each.timeMillis(),
-                    each.kind().name(),
+                    each.kind(),
                     each.author(),
-                    Secrets.mask(value),
+                    each.value() == null ? null : Secrets.mask(value),
                     each.message(),
-                    each.number()));
+                    each.number(),
+                    removed));
         }
         return lines;
     }
@@ -108,7 +127,6 @@ public final class KeyTimelineService {
                     shown.entry().atMillis(),
                     said.code().isEmpty() ? said.outcome() : said.code(),
                     id.principal(),
-                    "",
                     said.sentence(),
                     shown.entry().number()));
         for (OutcomeEntry each : shown.outcomes())
@@ -117,7 +135,6 @@ public final class KeyTimelineService {
                         each.atMillis(),
                         each.what().name(),
                         each.by(),
-                        "",
                         each.sentence(),
                         shown.entry().number()));
     }
@@ -135,7 +152,8 @@ public final class KeyTimelineService {
                         each.by(),
                         each.text(),
                         each.number(),
-                        emptyToNull(each.value())))
+                        each.value(),
+                        each.removed() ? true : null))
                 .toList());
     }
 }

@@ -13,6 +13,7 @@ import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.autopilot.tuning.state.TuningSnapshot;
 import dev.attune.centre.files.ReleaseOutcome;
+import dev.attune.centre.files.ReleaseOutcome.Deletion;
 import dev.attune.centre.files.ReleaseOutcomes;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -27,7 +28,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
-import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.tuning.decision.ClimbDecision;
@@ -270,11 +270,11 @@ public final class PolicyQueryService {
                 .exceptionally(failure -> Optional.empty());
     }
 
-    /** A key in a release. The value is null when the key is absent; the time is when the release became current, if ever. */
+    /** A key in a release, or after a deletion (number 0). The value is null when the key is absent; the time is when the release became current, if ever. */
     public record Released(
             long number,
             long timeMillis,
-            ReleaseKind kind,
+            String kind,
             String author,
             String message,
             @Nullable String value,
@@ -286,7 +286,7 @@ public final class PolicyQueryService {
         return reads.one(FileKeys.pointer(file), ReadLevel.STALE).thenCompose(pointer -> {
             if (pointer.isEmpty()) return CompletableFuture.completedFuture(List.of());
             ReleaseOutcomes outcomes = new ReleaseOutcomes(file, Pointer.decode(pointer.get()));
-            Map<Long, Function<ReleaseOutcome, Released>> read = new TreeMap<>();
+            Map<Long, Function<ReleaseOutcome, Stream<Released>>> read = new TreeMap<>();
             AtomicLong length = new AtomicLong();
             return reads.each(range, limit, ReadLevel.STALE, each -> {
                         StoredRelease stored = StoredRelease.decode(each);
@@ -295,14 +295,14 @@ public final class PolicyQueryService {
                     })
                     .thenCompose(done -> outcomes.resolve(reads, ReadLevel.STALE))
                     .thenApply(resolved -> read.entrySet().stream()
-                            .map(each -> each.getValue().apply(Objects.requireNonNull(resolved.get(each.getKey()))))
+                            .flatMap(each -> each.getValue().apply(Objects.requireNonNull(resolved.get(each.getKey()))))
                             .sorted(Comparator.comparingLong(Released::timeMillis))
                             .toList());
         });
     }
 
     /** Keeps the value of the key but not the content, which may be large. */
-    private static Function<ReleaseOutcome, Released> summarize(
+    private static Function<ReleaseOutcome, Stream<Released>> summarize(
             Coordinate file, String key, Release release, AtomicLong length) {
         Map<String, String> keys = Documents.keys(file.file(), release.text());
         String value = keys == null ? null : keys.get(key);
@@ -312,10 +312,23 @@ public final class PolicyQueryService {
                     "The past values of the key exceed " + VALUES_LENGTH_MAX
                             + " characters. Use the history of the file.");
         long number = release.number();
-        ReleaseKind kind = release.kind();
+        String kind = release.kind().name();
         String author = release.author();
         String message = release.message();
-        return outcome -> new Released(number, outcome.timeMillis(), kind, author, message, value, outcome.state());
+        return outcome -> Stream.concat(
+                Stream.of(new Released(number, outcome.timeMillis(), kind, author, message, value, outcome.state())),
+                Stream.ofNullable(outcome.deletion()).map(PolicyQueryService::toReleased));
+    }
+
+    private static Released toReleased(Deletion deletion) {
+        return new Released(
+                0,
+                deletion.timeMillis(),
+                Deletion.EVENT,
+                deletion.author(),
+                deletion.message(),
+                null,
+                ReleaseOutcome.State.RELEASED);
     }
 
     /** Reads further decisions if they fit. Each decision repeats the value of its key several times. */

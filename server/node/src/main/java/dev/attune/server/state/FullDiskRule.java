@@ -1,10 +1,10 @@
 package dev.attune.server.state;
 
-import dev.attune.config.audit.AuditRecord;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.store.Command;
 import java.util.List;
@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * that would stay.
  */
 public final class FullDiskRule {
-    private static final KeyRange RECORDS = AuditRecord.waiting();
+    // Reading the audit log first moves new records into its chain, and trimming it writes a marker.
+    private static final KeyRange RECORDS = KeyRange.prefix(SystemKeys.of("audit/"));
 
     private final DiskRoom room;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.centre.audit.Audit;
+import dev.attune.config.audit.AuditLink;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.consensus.StateMachine;
@@ -81,6 +82,12 @@ final class FullHeapRuleTest {
             write(all(Operation.Put.of(EnvironmentSettings.key("env" + i), Bytes.EMPTY), RECORD));
 
         assertThatThrownBy(() -> rule.check(rollback)).hasMessageContaining("no room");
+        Command chaining = all(
+                Operation.Put.of(AuditLink.range(1, 2).start(), Bytes.EMPTY),
+                Operation.Put.of(AuditLink.Head.key(), Bytes.EMPTY));
+        assertThatCode(() -> rule.check(chaining))
+                .as("the audit log stays readable")
+                .doesNotThrowAnyException();
     }
 
     @Test

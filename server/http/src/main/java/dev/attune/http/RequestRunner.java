@@ -53,11 +53,11 @@ final class RequestRunner {
 
     private CompletableFuture<Reply> handle(Request request) {
         RouteHandler handler = request.route().handler();
-        boolean bulk = handler instanceof Route.BulkHandler;
-        ReadAccount reads = new ReadAccount(memory, () -> bulk || request.isReadOnly());
+
+        ReadAccount reads = new ReadAccount(memory, request::isReadOnly);
         request.abandoned().thenRun(reads::abandon);
         request.parked().thenRun(reads::close);
-        if (!bulk) return reads.run(() -> handler.handle(request));
+        if (!(handler instanceof Route.BulkHandler)) return reads.run(() -> handler.handle(request));
         Context loop = vertx.getOrCreateContext();
         Executor onLoop = ReadAccount.propagate(start -> loop.runOnContext(go -> start.run()));
         return reads.run(() ->

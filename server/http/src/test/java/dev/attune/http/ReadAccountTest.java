@@ -8,6 +8,7 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.ReadAccount;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ReadAccountTest {
@@ -72,6 +73,29 @@ final class ReadAccountTest {
         await().until(last::isDone);
         assertThat(outlasting).isCompleted();
         assertThat(open().add(HUGE)).as("still only one turn").isNotDone();
+    }
+
+    @Test
+    void burst_isRefusedFromTheSeventeenthPlaceOn() {
+        startBulkRequest();
+        var turns = Stream.generate(() -> open().awaitTurn()).limit(17).toList();
+
+        await().until(turns.get(16)::isCompletedExceptionally);
+
+        assertThat(turns.get(0)).isNotDone();
+        assertThat(memory.reads().refused()).isPositive();
+    }
+
+    @Test
+    void disconnect_stopsAReadButNotAWriteThatIsRunning() {
+        ReadAccount read = new ReadAccount(memory, () -> true);
+        ReadAccount write = startBulkRequest();
+
+        read.abandon();
+        write.abandon();
+
+        assertThat(read.add(1)).isCompletedExceptionally();
+        assertThat(write.add(1)).isCompleted();
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.attune.model.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,43 +16,60 @@ import org.jspecify.annotations.Nullable;
  */
 final class BulkRequestQueue {
     private static final long BUDGET_BYTES_PER_REQUEST = 200L << 20;
+    // A burst arrives before any request is overdue. After a moment, those that are still far back are refused.
+    private static final int BURST_PLACES = 16;
+    private static final Executor AFTER_BURST =
+            CompletableFuture.delayedExecutor(400, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final LongSupplier budgetBytes;
+    private final Runnable countRefusal;
     // Guarded by this.
     private final Queue<Turn> waiting = new ArrayDeque<>();
     private int running;
 
     private record Turn(CompletableFuture<Void> start, long sinceNanos) {}
 
-    BulkRequestQueue(LongSupplier budgetBytes) {
+    BulkRequestQueue(LongSupplier budgetBytes, Runnable countRefusal) {
+        this.countRefusal = countRefusal;
         this.budgetBytes = budgetBytes;
     }
 
     /**
      * Returns a future that completes when it is the caller's turn. The caller must pass it to {@link #leave} exactly once.
      *
-     * @param refusable whether to fail with {@code OVERLOADED} if others have waited for more than a second
+     * @param refusable whether to fail with {@code OVERLOADED} if the wait would be long
      */
     synchronized CompletableFuture<Void> enter(boolean refusable) {
-        long runningMax = Math.max(1, budgetBytes.getAsLong() / BUDGET_BYTES_PER_REQUEST);
-        if (running < runningMax) {
+        if (running < runningMax()) {
             running++;
             return CompletableFuture.completedFuture(null);
         }
         Turn oldest = waiting.peek();
         if (refusable && oldest != null && System.nanoTime() - oldest.sinceNanos > TimeUnit.SECONDS.toNanos(1))
-            return CompletableFuture.failedFuture(new AttuneException(
-                    ErrorCode.OVERLOADED,
-                    "This node is busy with requests that read much stored data (limit: " + runningMax
-                            + " at a time, derived from ATTUNE_HEAP)."));
+            return CompletableFuture.failedFuture(refusal());
         Turn turn = new Turn(new CompletableFuture<>(), System.nanoTime());
         waiting.add(turn);
+        if (refusable && waiting.size() > BURST_PLACES)
+            AFTER_BURST.execute(() -> {
+                if (isFarBack(turn)) turn.start.completeExceptionally(refusal());
+            });
         return turn.start;
     }
 
-    /** Fails a turn that has not started. */
-    static void cancel(CompletableFuture<Void> turn) {
-        turn.completeExceptionally(new AttuneException(ErrorCode.UNAVAILABLE, "The client has disconnected."));
+    private synchronized boolean isFarBack(Turn turn) {
+        return waiting.stream().skip(BURST_PLACES).anyMatch(turn::equals);
+    }
+
+    private long runningMax() {
+        return Math.max(1, budgetBytes.getAsLong() / BUDGET_BYTES_PER_REQUEST);
+    }
+
+    private AttuneException refusal() {
+        countRefusal.run();
+        return new AttuneException(
+                ErrorCode.OVERLOADED,
+                "This node is busy with requests that read much stored data (limit: " + runningMax()
+                        + " at a time, derived from ATTUNE_HEAP).");
     }
 
     /** Ends a turn. One that has not started keeps its place, because reads that outlast their request may be waiting for it. */

@@ -77,7 +77,7 @@ public final class MemoryBudget {
         shares = Stream.of(lasting, fixed, List.of(reads, documents))
                 .flatMap(List::stream)
                 .toList();
-        bulkRequests = new BulkRequestQueue(bytes);
+        bulkRequests = new BulkRequestQueue(bytes, reads::countRefusal);
     }
 
     /** Returns the budget of this JVM's heap, which shrinks as the key index grows. */

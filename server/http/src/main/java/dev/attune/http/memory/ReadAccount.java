@@ -1,5 +1,7 @@
 package dev.attune.http.memory;
 
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +24,7 @@ public final class ReadAccount {
     private static final int SHARE_DIVISOR = 4;
 
     private final MemoryBudget memory;
-    private final BooleanSupplier refusable;
+    private final BooleanSupplier readOnly;
     private final Reservation held;
     private final long startNanos = System.nanoTime();
     private volatile boolean closed;
@@ -31,10 +33,10 @@ public final class ReadAccount {
     private boolean abandoned;
     private @Nullable CompletableFuture<Void> turn;
 
-    /** @param refusable returns whether the request changes nothing. Other requests always wait, because they may have written already. */
-    public ReadAccount(MemoryBudget memory, BooleanSupplier refusable) {
+    /** @param readOnly returns whether the request changes nothing. Other requests always wait, because they may have written already. */
+    public ReadAccount(MemoryBudget memory, BooleanSupplier readOnly) {
         this.memory = memory;
-        this.refusable = refusable;
+        this.readOnly = readOnly;
         this.held = memory.reads().reservation();
     }
 
@@ -93,29 +95,36 @@ public final class ReadAccount {
 
     /** Counts a read, and completes when the read may run. Continue on an executor if it is not yet complete. */
     public synchronized CompletableFuture<Void> add(long readBytes) {
+        if (closed) return CompletableFuture.completedFuture(null);
+        if (abandoned && readOnly.getAsBoolean()) return CompletableFuture.failedFuture(createDisconnectError());
         bytes += readBytes;
-        return closed || (turn == null && tryReserve()) ? CompletableFuture.completedFuture(null) : awaitTurn();
+        if (turn == null && tryReserve()) return CompletableFuture.completedFuture(null);
+        return enterQueue(readOnly.getAsBoolean() && System.nanoTime() - startNanos < REFUSAL_NANOS);
     }
 
-    /** Makes this a bulk request. Completes when it is its turn, or fails with {@code OVERLOADED}. */
-    public synchronized CompletableFuture<Void> awaitTurn() {
-        if (turn == null) {
-            turn = memory.bulkRequests()
-                    .enter(refusable.getAsBoolean() && System.nanoTime() - startNanos < REFUSAL_NANOS);
-            if (turn.isCompletedExceptionally()) memory.reads().countRefusal();
-            if (abandoned) BulkRequestQueue.cancel(turn);
-        }
+    /** Makes this a bulk request before it has done anything. Completes when it is its turn, or fails with {@code OVERLOADED}. */
+    public CompletableFuture<Void> awaitTurn() {
+        return enterQueue(true);
+    }
+
+    private synchronized CompletableFuture<Void> enterQueue(boolean refusable) {
+        if (turn == null) turn = memory.bulkRequests().enter(refusable);
+        if (abandoned) turn.completeExceptionally(createDisconnectError());
         return turn;
     }
 
-    /** Stops waiting for a turn, because the client has disconnected. */
+    /** Call this when the client has disconnected. The request stops waiting for a turn, and a read-only request fails at its next read. */
     public void abandon() {
         CompletableFuture<Void> awaited;
         synchronized (this) {
             abandoned = true;
             awaited = turn;
         }
-        if (awaited != null) BulkRequestQueue.cancel(awaited);
+        if (awaited != null) awaited.completeExceptionally(createDisconnectError());
+    }
+
+    private static AttuneException createDisconnectError() {
+        return new AttuneException(ErrorCode.UNAVAILABLE, "The client has disconnected.");
     }
 
     /** Releases the memory and the turn. Later reads are not counted. */

@@ -42,8 +42,13 @@ public record TxnAttachments(
 
     /** With one more operation. */
     public TxnAttachments with(Operation operation) {
+        return withAll(List.of(operation));
+    }
+
+    /** Returns a copy with further operations. */
+    public TxnAttachments withAll(List<Operation> further) {
         List<Operation> more = new ArrayList<>(operations);
-        more.add(operation);
+        more.addAll(further);
         return new TxnAttachments(bindings, fixed, compares, more, changesFormat);
     }
 

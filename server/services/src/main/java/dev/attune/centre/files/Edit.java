@@ -3,6 +3,8 @@ package dev.attune.centre.files;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.Draft;
 import dev.attune.model.config.FreeText;
+import dev.attune.model.kv.Operation;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,14 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param message in the caller's words; may be empty
  * @param baseRelease the release the caller believes is current, 0 for no file; {@link Draft#ANY_BASE} for no such belief
  * @param format the format to declare together with a new content; null to keep the setting
+ * @param attached further writes for the transaction of a key edit; skipped if the edit creates no release
  */
-public record Edit(String message, long baseRelease, @Nullable Format format) {
+public record Edit(String message, long baseRelease, @Nullable Format format, List<Operation> attached) {
     public Edit {
         FreeText.requireNoSecret("message", message);
+        attached = List.copyOf(attached);
     }
 
     public Edit(String message, long baseRelease) {
-        this(message, baseRelease, null);
+        this(message, baseRelease, null, List.of());
     }
 
     /** Whatever is current. */
@@ -27,10 +31,14 @@ public record Edit(String message, long baseRelease, @Nullable Format format) {
     }
 
     public Edit onto(long release) {
-        return new Edit(message, release, format);
+        return new Edit(message, release, format, attached);
     }
 
     public Edit withFormat(@Nullable Format declared) {
-        return new Edit(message, baseRelease, declared);
+        return new Edit(message, baseRelease, declared, attached);
+    }
+
+    public Edit withAttached(List<Operation> writes) {
+        return new Edit(message, baseRelease, format, writes);
     }
 }

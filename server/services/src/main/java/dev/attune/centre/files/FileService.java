@@ -112,7 +112,7 @@ public final class FileService {
     /** Sets or removes one key, with a type or in a profile, and releases the text. */
     public CompletableFuture<PublishResult> editKey(Principal caller, Coordinate file, KeyEdit key, Edit edit) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return writes.edit(file, key, writes.draft(caller, edit));
+        return writes.edit(file, key, edit.attached(), writes.draft(caller, edit));
     }
 
     /**

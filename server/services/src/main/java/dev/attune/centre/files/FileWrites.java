@@ -44,6 +44,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,11 +128,12 @@ public final class FileWrites {
         AtomicBoolean isTuned = new AtomicBoolean();
         return change(file, stored -> {
                     FileSnapshot snapshot = stored.withFormat(format);
-                    Operation setting = snapshot.format() == stored.format()
-                            ? null
-                            : Operation.Put.of(
-                                    FileSettings.key(file.environment(), file.application(), file.file()),
-                                    snapshot.settings().encode());
+                    Bytes key = FileSettings.key(file.environment(), file.application(), file.file());
+                    UnaryOperator<TxnAttachments> setting = also -> snapshot.format() == stored.format()
+                            ? also
+                            : also.with(Operation.Put.of(
+                                            key, snapshot.settings().encode()))
+                                    .withFormatChange();
                     return parser.apply(snapshot).thenCompose(text -> {
                         // An author who names the base release has seen the tuned values.
                         if (draft.baseRelease() != Draft.ANY_BASE || text.format() != Format.of(file.file()))
@@ -212,11 +214,10 @@ public final class FileWrites {
     }
 
     private CompletableFuture<FilePlan> publishPlan(
-            FileSnapshot snapshot, Document text, @Nullable Operation setting, Draft draft) {
+            FileSnapshot snapshot, Document text, UnaryOperator<TxnAttachments> attach, Draft draft) {
         return gate.admitContent(snapshot, text, PendingFiles.NONE, draft, Clearance.NONE)
                 .thenCompose(bound -> {
-                    TxnAttachments also = bound.with(auditRecord(snapshot, draft, "file.publish", ""));
-                    if (setting != null) also = also.with(setting).withFormatChange();
+                    TxnAttachments also = attach.apply(bound.with(auditRecord(snapshot, draft, "file.publish", "")));
                     FilePlan plan = planner.publish(snapshot.file(), snapshot.pointer(), text, also, draft);
                     return skipIfUnchanged(snapshot, text.bytes(), also, plan);
                 });
@@ -349,7 +350,7 @@ public final class FileWrites {
                                 file,
                                 now.formatOf(file.file()),
                                 secrets.reencrypt(file, now.release().text())),
-                        null,
+                        UnaryOperator.identity(),
                         draft)));
     }
 
@@ -366,7 +367,7 @@ public final class FileWrites {
     }
 
     /** Sets or removes one key and releases the text. Order and comments stay. */
-    CompletableFuture<PublishResult> edit(Coordinate file, KeyEdit edit, Draft draft) {
+    CompletableFuture<PublishResult> edit(Coordinate file, KeyEdit edit, List<Operation> attached, Draft draft) {
         return change(file, snapshot -> new FileReadAdmission(reads)
                 .admitFile(file)
                 .thenCompose(
@@ -375,7 +376,8 @@ public final class FileWrites {
                     Document old = Document.stored(
                             file.file(), snapshot.format(), now.release().text());
                     Bytes text = SecretMarks.applyKeepingSecret(old, edit).bytes();
-                    return publishPlan(snapshot, parseAndEncrypt(file, snapshot.format(), text), null, draft);
+                    Document next = parseAndEncrypt(file, snapshot.format(), text);
+                    return publishPlan(snapshot, next, also -> also.withAll(attached), draft);
                 }));
     }
 

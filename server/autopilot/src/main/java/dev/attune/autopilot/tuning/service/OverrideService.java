@@ -69,7 +69,7 @@ public final class OverrideService {
     /** A pin, and the release that gave the key its value first; 0 when it kept the one it had. */
     public record Pinned(ManualOverride hold, long release) {}
 
-    /** Keeps a key from automation, and sets it first when a value is given. */
+    /** Pins a key. If a value is given, one transaction releases the value and stores the pin. */
     public CompletableFuture<Pinned> pin(
             Principal caller, Coordinate file, String key, Optional<String> value, long seconds, String why) {
         caller.require(file, value.isEmpty() ? new Verb[] {Verb.RELEASE} : new Verb[] {Verb.EDIT, Verb.RELEASE});
@@ -79,10 +79,13 @@ public final class OverrideService {
         TransactionBuilder transaction = new TransactionBuilder()
                 .put(TuneKeys.pin(file.environment(), file.application(), key), hold.encode())
                 .write(services.audit().record(hold.by(), "tune.pin", place + " " + key, hold.words()));
-        // The pin first, so that no policy moves the key in between.
-        CompletableFuture<Void> pinned = done(transaction);
-        if (value.isEmpty()) return pinned.thenApply(done -> new Pinned(hold, 0));
-        return pinned.thenCompose(done -> files.set(caller, file, key, value.get(), Edit.because(why)))
+        if (value.isEmpty()) return done(transaction).thenApply(done -> new Pinned(hold, 0));
+        Edit edit = Edit.because(why);
+        return files.set(caller, file, key, value.get(), edit.withAttached(transaction.writes()))
+                // Without a release, the pin needs its own transaction. A policy may change the key until then.
+                .thenCompose(published -> published.created()
+                        ? CompletableFuture.completedFuture(published)
+                        : done(transaction).thenCompose(done -> files.set(caller, file, key, value.get(), edit)))
                 .thenApply(published -> new Pinned(hold, published.release().number()));
     }
 

@@ -15,6 +15,7 @@ const SUBJECTS: Record<string, string> = {
   lease: "租约",
   member: "节点",
   notify: "通知",
+  policy: "策略",
   release: "版本",
   rollout: "发布单",
   secret: "密文",
@@ -84,6 +85,7 @@ const VERBS: Record<string, string> = {
   try: "试验",
   compact: "压缩",
   transfer: "转移",
+  override: "绕过",
   purge: "清除",
 };
 

@@ -1,6 +1,7 @@
 package dev.attune.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -211,5 +212,41 @@ final class PolicyRulesTest extends OrdersOnNode {
                 call("POST", path + "/profile", "{\"tried\":[" + one.replace("400", "100") + "]}"),
                 412,
                 "leave each for some windows");
+    }
+
+    @Test
+    void pinWithAValue_isStoredOnlyIfTheValueIsAccepted() throws Exception {
+        put("pinned", "application.yaml", "http:\n  pool: 8\nsame: 1\nother: 1\n");
+        put("pinned", "careful.policy", CAREFUL);
+        String pins = "/api/v1/envs/pinned/apps/orders/tune/pins";
+
+        refused(call("PUT", pins + "/http.pool?value=9", ""), 412, "rollout policy careful");
+        assertThat(json(call("PUT", pins + "/same?value=1", "")).path("release").asInt())
+                .isEqualTo(1);
+        assertThat(json(call("PUT", pins + "/other?value=2", ""))
+                        .path("release")
+                        .asInt())
+                .isEqualTo(2);
+
+        assertThat(call("GET", pins, "").body()).contains("same", "other").doesNotContain("http.pool");
+        await().untilAsserted(() -> assertThat(readAudit()).contains("pinned/orders other"));
+        assertThat(readAudit()).containsOnlyOnce("pinned/orders same").doesNotContain("pinned/orders http.pool");
+    }
+
+    @Test
+    void strategyThatOverridesAPolicy_isAudited() throws Exception {
+        put("urgent", "application.yaml", "http:\n  pool: 8\n");
+        put("urgent", "careful.policy", CAREFUL);
+
+        rolledOut("urgent", "atomic", "http:\n  pool: 8\ncolour: red\n");
+        rolledOut("urgent", "immediate", "http:\n  pool: 8\n  idle: 1\n");
+
+        await().untilAsserted(() -> assertThat(readAudit())
+                .contains("policy.override", "strategy immediate overrides rollout policy careful for key http.idle")
+                .doesNotContain("strategy atomic overrides"));
+    }
+
+    private String readAudit() throws Exception {
+        return call("GET", "/api/v1/audit?limit=200", "").body();
     }
 }

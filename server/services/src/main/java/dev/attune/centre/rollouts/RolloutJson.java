@@ -75,14 +75,20 @@ public final class RolloutJson {
                         each.before(),
                         each.after()))
                 .toList();
+        String name = toName(plan.strategy());
         if (plan.strategy() instanceof Strategy.Atomic atomic)
-            return new RolloutInfo.Plan("atomic", atomic.quorum().basisPoints() / 100.0, null, null, files);
+            return new RolloutInfo.Plan(name, atomic.quorum().basisPoints() / 100.0, null, null, files);
         if (plan.strategy() instanceof Strategy.Progressive progressive) {
             boolean reverts = progressive.undecided() == Strategy.Progressive.Undecided.UNDO;
             var stages = progressive.stages().stream().map(RolloutJson::toStage).toList();
-            return new RolloutInfo.Plan("progressive", null, reverts ? "revert" : "hold", stages, files);
+            return new RolloutInfo.Plan(name, null, reverts ? "revert" : "hold", stages, files);
         }
-        return new RolloutInfo.Plan("immediate", null, null, null, files);
+        return new RolloutInfo.Plan(name, null, null, null, files);
+    }
+
+    static String toName(Strategy strategy) {
+        if (strategy instanceof Strategy.Atomic) return "atomic";
+        return strategy instanceof Strategy.Progressive ? "progressive" : "immediate";
     }
 
     private static RolloutInfo.Stage toStage(Stage stage) {

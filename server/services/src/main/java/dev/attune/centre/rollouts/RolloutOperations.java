@@ -101,7 +101,32 @@ public final class RolloutOperations {
         if (request.choice() != RolloutRequest.Choice.GIVEN)
             return source.load()
                     .thenCompose(load -> batch.policy(load.items()))
-                    .thenCompose(found -> start(environment, chosen(request, found), source, who));
+                    .thenCompose(found -> begin(environment, chosen(request, found), source, who));
+        return begin(
+                environment,
+                request,
+                () -> source.load().thenCompose(load -> auditOverride(environment, request, load, who)),
+                who);
+    }
+
+    /** Adds an audit record to the load if the strategy of the request replaces that of a rollout policy. */
+    private CompletableFuture<RolloutRequest.Load> auditOverride(
+            String environment, RolloutRequest request, RolloutRequest.Load load, String who) {
+        return batch.policy(load.items()).handle((found, failure) -> {
+            if (failure == null && found.isEmpty()) return load;
+            // An override is for emergencies, so it must work even if the policies cannot be evaluated.
+            String policy = failure == null
+                    ? "rollout policy " + found.get().policy() + " for key "
+                            + found.get().key()
+                    : "any rollout policy; the policies could not be evaluated";
+            String detail = "strategy " + RolloutJson.toName(request.strategy()) + " overrides " + policy;
+            return load.with(
+                    number -> audit.record(who, "policy.override", environment + "/rollout " + number, detail));
+        });
+    }
+
+    private CompletableFuture<RolloutRecord> begin(
+            String environment, RolloutRequest request, RolloutRequest.Source source, String who) {
         CompletableFuture<RolloutRequest.Load> checked = RolloutWebhook.requirePermitted(
                         reads, environment, request.webhook())
                 .thenCompose(permitted -> source.load())

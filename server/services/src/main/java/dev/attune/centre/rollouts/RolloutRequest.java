@@ -3,6 +3,7 @@ package dev.attune.centre.rollouts;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.policies.PolicyRollout;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.Strategy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -83,6 +84,11 @@ public record RolloutRequest(
     public record Load(List<FileBatch.Item> items, String change, LongFunction<TxnAttachments> besides) {
         public Load {
             items = List.copyOf(items);
+        }
+
+        /** Returns a copy with one more write, which depends on the number of the rollout. */
+        Load with(LongFunction<Operation> write) {
+            return new Load(items, change, number -> besides.apply(number).with(write.apply(number)));
         }
     }
 }

@@ -58,7 +58,7 @@ public final class Apollo implements ForeignProtocol {
             String header = request.getHeader("Authorization");
             return header == null
                     ? Credential.NONE.caller(request, authorizer)
-                    : authorizer.authenticate(Optional.of(header));
+                    : authorizer.authenticate(Optional.of(header.replaceFirst("(?i)^Bearer +", "")));
         };
         table.facade(new Facade(name() + "-management", ManagementRoutes.PREFIX, false, token, ApolloErrors::told));
         new ManagementRoutes(

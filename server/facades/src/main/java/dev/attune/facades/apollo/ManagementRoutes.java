@@ -1,5 +1,7 @@
 package dev.attune.facades.apollo;
 
+import static dev.attune.model.config.MaskedSecrets.MASK;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -31,6 +33,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.MaskedSecrets;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -40,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** The part of Apollo's management API that build tools call: the items of a namespace, and its releases. */
@@ -144,10 +148,17 @@ final class ManagementRoutes implements Routes {
         }
     }
 
-    /** The items of a text: its keys, or all of it as one. */
+    /** Returns the keys of a text, or all of it as one item. A value with a secret that the caller may not read is only the mask. */
     private Map<String, String> items(Principal caller, Coordinate file, Bytes text) {
         if (!Namespaces.isProperties(file.file())) return Map.of(Namespaces.CONTENT, text.toUtf8());
-        return files.keys(caller, file, Format.of(file.file()), text).orElse(Map.of());
+        Map<String, String> shown =
+                files.keys(caller, file, Format.of(file.file()), text).orElse(Map.of());
+        if (shown.values().stream().noneMatch(value -> value.contains(MASK))) return shown;
+        Map<String, String> stored =
+                Objects.requireNonNull(Document.stored(file.file(), text).keys());
+        Map<String, String> items = new LinkedHashMap<>(shown);
+        items.replaceAll((key, value) -> value.contains(MASK) && !value.equals(stored.get(key)) ? MASK : value);
+        return items;
     }
 
     private CompletableFuture<Map<String, ObjectNode>> items(Principal caller, Coordinate file) {
@@ -167,8 +178,21 @@ final class ManagementRoutes implements Routes {
         return settings.file(caller, file.environment(), file.application(), file.file());
     }
 
-    private static ArrayNode json(Map<String, ObjectNode> items) {
+    private static ArrayNode json(Coordinate file, Map<String, ObjectNode> items) {
+        items.values().forEach(item -> requireReadable(file, item));
         return Json.object().putArray("items").addAll(items.values());
+    }
+
+    /** Apollo has no separate field for a masked value, so a client would use the mask as the value. */
+    private static ObjectNode requireReadable(Coordinate file, ObjectNode item) {
+        if (item.path("value").asText().equals(MASK)
+                || item.findPath("oldValue").asText().equals(MASK))
+            throw refuseSecret(file, item.path("key").asText());
+        return item;
+    }
+
+    private static AttuneException refuseSecret(Coordinate file, String key) {
+        return new AttuneException(ErrorCode.PERMISSION_DENIED, MaskedSecrets.describe(key + " in " + file.file()));
     }
 
     private CompletableFuture<Reply> namespaces(Request request) {
@@ -211,7 +235,7 @@ final class ManagementRoutes implements Routes {
                 .thenCombine(readSettings(caller, file), (items, stored) -> namespace
                         .put("isPublic", stored.shared())
                         .put("comment", "")
-                        .set("items", json(withItems ? items : Map.of())));
+                        .set("items", json(file, withItems ? items : Map.of())));
     }
 
     private CompletableFuture<Map<String, ObjectNode>> markDraft(
@@ -251,7 +275,10 @@ final class ManagementRoutes implements Routes {
             ObjectNode page =
                     Json.object().put("page", number).put("size", limit).put("total", items.size());
             ArrayNode content = page.putArray("content");
-            items.values().stream().skip(number * size).limit(limit).forEach(content::add);
+            items.values().stream()
+                    .skip(number * size)
+                    .limit(limit)
+                    .forEach(item -> content.add(requireReadable(file(request), item)));
             return Reply.json(200, page);
         });
     }
@@ -260,7 +287,7 @@ final class ManagementRoutes implements Routes {
         return items(request.principal(), file(request)).thenApply(items -> {
             ObjectNode item = items.get(key);
             if (item == null) throw new AttuneException(ErrorCode.NOT_FOUND, "There is no item " + key + ".");
-            return Reply.json(200, item);
+            return Reply.json(200, requireReadable(file(request), item));
         });
     }
 
@@ -349,15 +376,15 @@ final class ManagementRoutes implements Routes {
         return drafts.release(request.principal(), file, message.format(), emergency)
                 .thenCompose(done -> files.read(request.principal(), file, ReadLevel.LINEARIZABLE))
                 // The release is committed, so its response must not be refused.
-                .thenApply(view -> Reply.json(200, ParseMeter.measureDelivery(() -> json(request, file, view))));
+                .thenApply(view -> Reply.json(200, ParseMeter.measureDelivery(() -> json(request, file, view, true))));
     }
 
     private CompletableFuture<Reply> latest(Request request, Coordinate file) {
         return files.read(request.principal(), file, ReadLevel.LINEARIZABLE)
-                .thenApply(view -> Reply.json(200, json(request, file, view)));
+                .thenApply(view -> Reply.json(200, json(request, file, view, false)));
     }
 
-    private ObjectNode json(Request request, Coordinate file, FileView view) {
+    private ObjectNode json(Request request, Coordinate file, FileView view, boolean omitMasked) {
         ReleaseMessage message = ReleaseMessage.parse(view.release().message());
         ObjectNode release = named(request)
                 .put(
@@ -369,7 +396,10 @@ final class ManagementRoutes implements Routes {
                         "dataChangeCreatedTime",
                         TIME.format(Instant.ofEpochMilli(view.release().timeMillis())));
         ObjectNode configurations = release.putObject("configurations");
-        items(request.principal(), file, view.release().text()).forEach(configurations::put);
+        items(request.principal(), file, view.release().text()).forEach((key, value) -> {
+            if (!value.equals(MASK)) configurations.put(key, value);
+            else if (!omitMasked) throw refuseSecret(file, key);
+        });
         return release;
     }
 }

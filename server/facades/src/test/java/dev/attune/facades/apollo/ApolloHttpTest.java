@@ -351,4 +351,37 @@ final class ApolloHttpTest {
         assertThat(server.call("GET", "/openapi/v1/apps/young/envclusters", "", "Authorization", "admin"))
                 .isEqualTo("200 [{\"env\":\"PRO\",\"clusters\":[]},{\"env\":\"dev\",\"clusters\":[\"sh\"]}]");
     }
+
+    @Test
+    void managementToken_mayHaveTheBearerScheme() throws Exception {
+        assertThat(server.call("GET", "/openapi/v1/apps", "", "Authorization", "Bearer admin"))
+                .startsWith("200");
+    }
+
+    @Test
+    void secretThatTheTokenMayNotRead_isNeverReturnedAsAMask() throws Exception {
+        server.release("safe", "db.properties", "hint=••••••••\npw=db?p={secret}hunter2\n");
+        String all = "/openapi/v1/envs/PRO/apps/safe/clusters/default/namespaces";
+        String[] publisher = {"Authorization", "publisher"};
+
+        for (String path : List.of("", "/db", "/db/items", "/db/items/pw", "/db/releases/latest")) {
+            assertThat(server.call("GET", all + path, "", publisher))
+                    .startsWith("403")
+                    .contains("pw in db.properties", "read-secret");
+            assertThat(server.call("GET", all + path, "", "Authorization", "admin"))
+                    .contains("hunter2");
+        }
+        for (String path : List.of("?fillItemDetail=false", "/db/items/hint", "/db/items?size=1"))
+            assertThat(server.call("GET", all + path, "", publisher)).startsWith("200");
+        server.call("PUT", all + "/db/items/hint", "{\"value\":\"x\"}", publisher);
+        assertThat(server.call("POST", all + "/db/releases", "{}", publisher))
+                .startsWith("200")
+                .contains("{\"hint\":\"x\"}");
+
+        server.call("DELETE", all + "/db/items/pw", "", publisher);
+        server.call("POST", all + "/db/items", "{\"key\":\"pw\",\"value\":\"plain\"}", publisher);
+        assertThat(server.call("GET", all + "/db", "", publisher)).startsWith("200");
+        assertThat(server.call("GET", all + "/db?extendInfo=true", "", publisher))
+                .startsWith("403");
+    }
 }

@@ -142,6 +142,12 @@ final class NacosHttpTest {
         assertThat(nacos.call("GET", CONFIGS + "?accessToken=reader" + query, ""))
                 .startsWith("403")
                 .contains("db.password", "read-secret");
+        for (String view : List.of("?show=all", "?search=blur"))
+            assertThat(nacos.call("GET", CONFIGS + view + "&accessToken=reader" + query, ""))
+                    .matches("(?s)(200|403) .*")
+                    .doesNotContain("•", "hunter2");
+        assertThat(nacos.call("GET", "/nacos/v1/cs/history?nid=1&accessToken=reader" + query, ""))
+                .contains("{sealed:");
         assertThat(nacos.call("POST", LISTENER, listens("db.yaml", "db:\n  password: 'hunter2' # note\n"), ONLY_LOOK))
                 .isEqualTo("200 ");
     }

@@ -2,7 +2,7 @@ package dev.attune.model.text;
 
 import java.util.regex.Pattern;
 
-/** Hides the credentials of URLs in messages, log lines and stored descriptions. */
+/** Hides the credentials of URLs, Attune tokens and private keys in messages, log lines and stored descriptions. */
 public final class UrlCredentials {
     // A user name alone may be a token. People also type passwords with an unescaped @ or /, which a port number is
     // told from.
@@ -12,10 +12,20 @@ public final class UrlCredentials {
     private static final Pattern QUERY =
             Pattern.compile("(?i)(?<=[?&])([a-z_-]{0,32}(?:token|password|secret|api[_-]?key|signature)=)[^\\s&#\"']+");
 
+    // Metric names have the same prefix, but no uppercase letters.
+    private static final Pattern TOKEN = Pattern.compile("attune_(?=[\\w-]{0,42}[A-Z])[\\w-]{43}");
+    private static final Pattern PRIVATE_KEY =
+            Pattern.compile("-----BEGIN [A-Z ]{0,16}PRIVATE KEY-----[^-]*+-----END [A-Z ]{0,32}-----");
+
     private UrlCredentials() {}
 
-    /** Returns {@code text} with {@code ***} for the user info and the secret query parameters of each URL. An SSH user name stays. */
+    /** Returns {@code text} with {@code ***} for tokens, private keys, and the user info and the secret query parameters of each URL. An SSH user name stays. */
     public static String hide(String text) {
+        String withoutKeys = PRIVATE_KEY.matcher(text).replaceAll("***");
+        return hideInUrls(TOKEN.matcher(withoutKeys).replaceAll("attune_***"));
+    }
+
+    private static String hideInUrls(String text) {
         if (!text.contains("://")) return text;
         String withoutUsers = USER_INFO.matcher(text).replaceAll(found -> {
             boolean sshUser = text.startsWith("ssh://", found.start() - "ssh://".length())

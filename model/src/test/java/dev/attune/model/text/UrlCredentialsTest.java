@@ -19,6 +19,9 @@ final class UrlCredentialsTest {
             http://a:1,http://ann:pw@b:2                     | http://a:1,http://***@b:2
             ssh://ann:pw@host/x                              | ssh://***@host/x
             http://host/x?a=1&accessToken=abc&b=2            | http://host/x?a=1&accessToken=***&b=2
+            no file /a/attune_Sesame0123456789012345678901234567890123-_x. | no file /a/attune_***.
+            attune_a_metric_with_a_name_as_long_as_a_token_has | attune_a_metric_with_a_name_as_long_as_a_token_has
+            -----BEGIN EC PRIVATE KEY----- a/b= -----END EC PRIVATE KEY-----: no file | ***: no file
             ssh://git@host/x.git                             | ssh://git@host/x.git
             http://host:8080/@scope/x by ann@example.org     | http://host:8080/@scope/x by ann@example.org
             http://[::1]:7420/users/ann@example.org          | http://[::1]:7420/users/ann@example.org

@@ -82,6 +82,9 @@ final class LoginSettings {
             return Optional.empty();
         }
         if (clientId.isBlank()) throw new IllegalArgumentException("--oidc-client-id: empty");
+        // The value may be the credential itself, so the message omits it.
+        if (secretFile != null && !Files.isReadable(secretFile))
+            throw new IOException("--oidc-client-secret-file: no readable file (expected: a path, not the secret)");
         return Optional.of(new ProviderOptions(
                 issuer,
                 clientId,

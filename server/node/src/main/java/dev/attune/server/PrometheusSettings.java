@@ -72,7 +72,9 @@ final class PrometheusSettings {
     }
 
     private static Map<String, String> readHeaders(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) throw new IOException("--prometheus-headers: there is no file " + file);
+        // The value may be the credential itself, so the message omits it.
+        if (!Files.isRegularFile(file))
+            throw new IOException("--prometheus-headers: no such file (expected: a path, not the headers)");
         List<String> lines =
                 TextFile.read(file.toString(), Files.readAllBytes(file)).lines().toList();
         Map<String, String> headers = new TreeMap<>();

@@ -3,6 +3,8 @@ package dev.attune.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.server.datadir.FailureMessages;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -50,5 +52,24 @@ final class ServerSettingsTest {
     void everyReleasedOption_isStillUnderstood() {
         assertThat(new CommandLine(new ServerSettings()).getCommandSpec().optionsMap())
                 .containsKeys(RELEASED.toArray(new String[0]));
+    }
+
+    @Test
+    void credentialInPlaceOfItsFile_isNotInTheMessage() {
+        PrometheusSettings prometheus = CommandLine.populateCommand(
+                new PrometheusSettings(),
+                "--prometheus=http://localhost",
+                "--prometheus-headers=Authorization: Sesame");
+        LoginSettings logins = CommandLine.populateCommand(
+                new LoginSettings(), "--oidc-issuer=https://localhost", "--oidc-client-secret-file=Sesame");
+
+        assertThatThrownBy(prometheus::servers)
+                .hasMessageStartingWith("--prometheus-headers")
+                .hasMessageNotContaining("Sesame");
+        assertThatThrownBy(logins::provider)
+                .hasMessageStartingWith("--oidc-client-secret-file")
+                .hasMessageNotContaining("Sesame");
+        assertThat(FailureMessages.text(new NoSuchFileException("attune_" + "A".repeat(43))))
+                .isEqualTo("attune_*** does not exist");
     }
 }

@@ -11,11 +11,15 @@ public final class FailureMessages {
 
     /** One line for people, never empty. */
     public static String text(Throwable failure) {
+        return UrlCredentials.hide(describe(failure));
+    }
+
+    private static String describe(Throwable failure) {
         if (failure instanceof NoSuchFileException missing) return missing.getFile() + " does not exist";
         if (failure instanceof AccessDeniedException denied) return denied.getFile() + ": permission denied";
         if (failure instanceof FileSystemException other && other.getReason() != null)
             return other.getFile() + ": " + other.getReason();
         String message = failure.getMessage();
-        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : UrlCredentials.hide(message);
+        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
     }
 }

@@ -199,9 +199,7 @@ public final class NotifyCommands {
             if (file.contains("://"))
                 throw new IllegalArgumentException(
                         option + ": a URL (expected: a file that contains it, or - for standard input)");
-            String text = InputReader.text(
-                            InputReader.read(file, context.terminal(), context.workingDirectory()), option)
-                    .strip();
+            String text = InputReader.readCredential(option, file, context);
             if (text.lines().count() != 1)
                 throw new IllegalArgumentException(
                         option + ": " + text.lines().count() + " lines (expected: one line)");

@@ -35,6 +35,15 @@ public final class InputReader {
         return bytes;
     }
 
+    /** Reads a credential. An error names the option instead of {@code source}, which may be the credential itself. */
+    public static String readCredential(String option, String source, CommandContext context) throws IOException {
+        if (!source.equals("-") && !Files.isReadable(context.workingDirectory().resolve(source)))
+            throw new IllegalArgumentException(
+                    option + ": no readable file (expected: a path, or - for standard input)");
+        return text(read(source, context.terminal(), context.workingDirectory()), option)
+                .strip();
+    }
+
     /** Returns a content as text, or one line with its size and digest if it is not text. */
     public static String describe(byte[] bytes) {
         try {

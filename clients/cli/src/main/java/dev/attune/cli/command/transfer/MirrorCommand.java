@@ -161,10 +161,7 @@ public final class MirrorCommand implements Callable<Integer> {
     private SourceServer connect() throws IOException {
         String secret = credential == null
                 ? ""
-                : InputReader.text(
-                                InputReader.read(credential.toString(), context.terminal(), context.workingDirectory()),
-                                credential.toString())
-                        .strip();
+                : InputReader.readCredential("--credential-file", credential.toString(), context);
         if (secret.chars().anyMatch(Character::isISOControl))
             throw new IllegalArgumentException(
                     "--credential-file: several lines or control characters (expected: one line)");

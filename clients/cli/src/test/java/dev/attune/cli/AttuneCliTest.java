@@ -379,10 +379,18 @@ final class AttuneCliTest {
 
     @Test
     void snapshot_isSavedWholeAndPrivate() throws IOException {
-        answer(200, "the-bytes");
+        answer(504, "{\"code\":\"OUTCOME_UNKNOWN\",\"detail\":\"no majority\"}");
+        assertThat(run("", "cluster", "snapshot", "save", "copy")).isNotZero();
+        assertThat(err()).contains("no majority", "--stale");
+        replace(exchange -> {
+            exchange.getResponseHeaders().add("Attune-Revision", "17");
+            reply(exchange, 200, "the-bytes");
+        });
+        environment.put("ATTUNE_ENDPOINTS", url());
 
         assertThat(run("", "cluster", "snapshot", "save", "copy")).isZero();
 
+        assertThat(out()).isEqualTo("saved 9 bytes to copy at revision 17\n");
         assertThat(Files.readString(folder.resolve("copy"))).isEqualTo("the-bytes");
         try (var files = Files.list(folder)) {
             assertThat(files.map(path -> String.valueOf(path.getFileName()))).containsExactly("copy");

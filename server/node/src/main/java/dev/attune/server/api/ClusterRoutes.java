@@ -69,7 +69,7 @@ public final class ClusterRoutes implements Routes {
         table.add(Route.get("/api/v1/cluster/snapshot", Permission.ADMIN, "snapshotDownload", this::snapshot)
                 .query("stale", "true: return this node's data even if the cluster has no majority")
                 .returns(200, "application/octet-stream")
-                .headers(ApiHeader.CONTENT_DISPOSITION)
+                .headers(ApiHeader.CONTENT_DISPOSITION, ApiHeader.REVISION)
                 .summary("All data as of one revision, with a checksum at its end"));
         table.add(Route.post("/api/v1/cluster/accept-restore", Permission.ADMIN, "restoreAccept", this::acceptRestore)
                 .returns(200, ClusterInfo.class)
@@ -124,7 +124,8 @@ public final class ClusterRoutes implements Routes {
     private CompletableFuture<Reply> snapshot(Request request) {
         return cluster.backup(request.principal(), request.queryFlag("stale"))
                 .thenApply(backup -> Reply.download("application/octet-stream", backup::write)
-                        .header("Content-Disposition", "attachment; filename=\"attune.snapshot\""));
+                        .header("Content-Disposition", "attachment; filename=\"attune.snapshot\"")
+                        .revision(cluster.status(request.principal()).revision()));
     }
 
     private CompletableFuture<Reply> acceptRestore(Request request) {

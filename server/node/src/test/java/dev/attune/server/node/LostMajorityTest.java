@@ -103,8 +103,10 @@ final class LostMajorityTest {
         nodes.get(1).close();
         await().atMost(TIMEOUT).until(() -> nodes.get(0).core().notReady().isPresent());
         Path stale = directory.resolve("stale");
-        connect(nodes.get(0))
+        var saved = connect(nodes.get(0))
                 .send("GET", "/cluster/snapshot?stale=true", new byte[0], HttpResponse.BodyHandlers.ofFile(stale));
+        assertThat(saved.headers().firstValueAsLong("Attune-Revision").orElse(0))
+                .isPositive();
         assertThat(readFromRestored(stale)).contains("acknowledged");
 
         // After a power failure, the state file is discarded and only the log has the writes.

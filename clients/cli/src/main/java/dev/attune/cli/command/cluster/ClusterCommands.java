@@ -22,6 +22,7 @@ import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -324,8 +325,9 @@ public final class ClusterCommands {
                     ".part",
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             long bytes;
+            long revision = 0;
             try {
-                if (dataDirectory == null) download(part);
+                if (dataDirectory == null) revision = download(part);
                 else if (!readDirectory(dataDirectory, part))
                     throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "No backup was saved.");
                 bytes = Files.size(part);
@@ -333,9 +335,10 @@ public final class ClusterCommands {
             } finally {
                 Files.deleteIfExists(part);
             }
-            context.answer(
-                    CliJson.object().put("file", target.toString()).put("bytes", bytes),
-                    () -> "saved " + bytes + " bytes to " + file);
+            var saved = CliJson.object().put("file", target.toString()).put("bytes", bytes);
+            if (revision > 0) saved.put("revision", revision);
+            String text = "saved " + bytes + " bytes to " + file + (revision > 0 ? " at revision " + revision : "");
+            context.answer(saved, () -> text);
             return 0;
         }
 
@@ -346,9 +349,22 @@ public final class ClusterCommands {
                     == 0;
         }
 
-        private void download(Path to) throws IOException {
-            var response = context.client()
-                    .send(ApiRequest.get(BASE + (stale ? "/snapshot?stale=true" : "/snapshot")).stream());
+        private HttpResponse<InputStream> requestBackup() {
+            try {
+                return context.client()
+                        .send(ApiRequest.get(BASE + (stale ? "/snapshot?stale=true" : "/snapshot")).stream());
+            } catch (AttuneException e) {
+                if (stale || e.code().retry() == ErrorCode.Retry.NEVER) throw e;
+                throw new AttuneException(
+                        e.code(),
+                        e.getMessage() + "\nIf the cluster has no majority, add --stale to back up a running node.",
+                        e);
+            }
+        }
+
+        /** Returns the node's revision at the start of the download; 0 if the node does not report it. */
+        private long download(Path to) throws IOException {
+            var response = requestBackup();
             long total = response.headers().firstValueAsLong("content-length").orElse(0);
             long done = 0;
             try (InputStream in = response.body();
@@ -362,6 +378,7 @@ public final class ClusterCommands {
                     progress.at(done);
                 }
             }
+            return response.headers().firstValueAsLong("Attune-Revision").orElse(0);
         }
     }
 

@@ -147,11 +147,14 @@ public final class Json {
                 || mismatch.getPath().isEmpty()) return "malformed, out of bounds or of the wrong type";
         String path = "";
         for (var step : mismatch.getPath()) path = FieldErrors.extendPath(path, step.getFieldName(), step.getIndex());
+        Class<?> type = Objects.requireNonNullElse(mismatch.getTargetType(), Object.class);
+        // Jackson has no exception type for an absent number or boolean.
+        if (String.valueOf(mismatch.getOriginalMessage()).startsWith("Cannot map `null`"))
+            return FieldErrors.describeMissing(path, type);
         return mismatch instanceof UnrecognizedPropertyException unknown
                 ? FieldErrors.describeUnknown(
                         path, Objects.requireNonNullElse(unknown.getKnownPropertyIds(), List.of()))
-                : FieldErrors.describeWrongType(
-                        path, Objects.requireNonNullElse(mismatch.getTargetType(), Object.class));
+                : FieldErrors.describeWrongType(path, type);
     }
 
     private static AttuneException malformed(String message, @org.jspecify.annotations.Nullable Throwable cause) {

@@ -36,6 +36,10 @@ public final class FieldErrors {
         return (path.isEmpty() ? "the document" : path) + " has the wrong type (expected: " + describeType(type) + ")";
     }
 
+    public static String describeMissing(String path, Class<?> type) {
+        return path + " is missing (expected: " + describeType(type) + ")";
+    }
+
     private static String describeType(Class<?> type) {
         if (Collection.class.isAssignableFrom(type)) return "an array";
         return switch (type.getSimpleName()) {

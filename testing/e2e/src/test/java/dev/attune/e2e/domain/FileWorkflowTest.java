@@ -178,6 +178,8 @@ final class FileWorkflowTest {
         assertThat(post("prod/changes", "{'edits': [{'base': 'hunter2'}]}"))
                 .contains("edits[0].base has the wrong type (expected: a whole number)")
                 .doesNotContain("hunter2");
+        assertThat(post("prod/sources/s/changes", "{'message': '', 'release': true, 'files': []}"))
+                .contains("retry is missing (expected: true or false)");
         Path folder = Files.createDirectory(home.resolve("manifest"));
         Files.writeString(folder.resolve("a.yaml"), "a: 1\n");
         for (var each : Map.of(

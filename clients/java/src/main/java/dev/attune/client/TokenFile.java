@@ -2,6 +2,7 @@ package dev.attune.client;
 
 import dev.attune.model.text.TextFile;
 import dev.attune.model.text.UnreadableTextException;
+import dev.attune.model.text.UrlCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +28,11 @@ final class TokenFile implements Supplier<String> {
         try {
             last = read();
         } catch (IOException e) {
-            throw new UncheckedIOException("token file " + path + ": cannot be read", e);
+            // The caller may have passed the token instead of its path. The cause would repeat it.
+            String shown = UrlCredentials.hide(path.toString());
+            throw new UncheckedIOException(
+                    "token file " + shown + ": cannot be read",
+                    shown.equals(path.toString()) ? e : new IOException(shown));
         }
     }
 

@@ -17,6 +17,16 @@ final class TokenFileTest {
     Path directory;
 
     @Test
+    void tokenInPlaceOfItsPath_isNotPrinted() {
+        String secret = "Z".repeat(43);
+
+        assertThatThrownBy(() -> new TokenFile(Path.of("attune_" + secret)))
+                .hasMessageContaining("attune_***")
+                .cause()
+                .hasMessageNotContaining(secret);
+    }
+
+    @Test
     void replacedFile_countsFromTheNextQuestionOn() throws IOException {
         Path file = Files.writeString(directory.resolve("token"), "first\n");
         TokenFile token = new TokenFile(file);

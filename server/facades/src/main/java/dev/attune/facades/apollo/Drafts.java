@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
  * from any thread; never blocks.
  */
 final class Drafts {
+    private static final String MESSAGE_PREFIX = "Edited by Apollo's API: ";
     private static final Set<ChangeState> UNRELEASED =
             Set.of(ChangeState.DRAFT, ChangeState.REVIEW, ChangeState.APPROVED);
 
@@ -45,22 +46,33 @@ final class Drafts {
     record Draft(String change, long base, Bytes text) {}
 
     private static String message(Coordinate file) {
-        return "Edited by Apollo's API: " + file;
+        return MESSAGE_PREFIX + file;
     }
 
-    /** What a caller would release. */
+    /** Returns the changes that hold the caller's drafts. This reads all changes of the environment. */
+    CompletableFuture<List<Change>> listOpen(Principal caller, String environment) {
+        return changes.find(
+                caller,
+                environment,
+                each -> each.state() == ChangeState.DRAFT
+                        && each.author().equals(caller.name())
+                        && each.message().startsWith(MESSAGE_PREFIX));
+    }
+
+    /** Returns what the caller would release. */
     CompletableFuture<Draft> of(Principal caller, Coordinate file) {
-        Predicate<Change> draft = each -> each.state() == ChangeState.DRAFT
-                && each.author().equals(caller.name())
-                && each.message().equals(message(file));
-        return changes.find(caller, file.environment(), draft).thenCompose(all -> {
-            Optional<Change> open = all.stream().findFirst();
-            if (open.isEmpty()) return released(caller, file);
-            Change change = open.get();
-            return changes.texts(caller, file.environment(), change.id())
-                    .thenApply(texts ->
-                            new Draft(change.id(), change.edits().get(0).base(), texts.get(0)));
-        });
+        return listOpen(caller, file.environment()).thenCompose(open -> of(caller, file, open));
+    }
+
+    /** Returns the same, given the result of {@link #listOpen}. */
+    CompletableFuture<Draft> of(Principal caller, Coordinate file, List<Change> open) {
+        String message = message(file);
+        for (Change change : open)
+            if (change.message().equals(message))
+                return changes.texts(caller, file.environment(), change.id())
+                        .thenApply(texts ->
+                                new Draft(change.id(), change.edits().get(0).base(), texts.get(0)));
+        return released(caller, file);
     }
 
     /** Returns the current release as a draft without edits. */

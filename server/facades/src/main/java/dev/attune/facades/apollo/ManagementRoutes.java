@@ -5,6 +5,7 @@ import static dev.attune.model.config.MaskedSecrets.MASK;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
@@ -13,12 +14,14 @@ import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileView;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.change.Change;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.facades.ContentListLimit;
 import dev.attune.facades.ReleaseMessage;
 import dev.attune.facades.TagAttributes;
 import dev.attune.http.Json;
@@ -59,7 +62,7 @@ final class ManagementRoutes implements Routes {
     private static final String CREATE = "createIfNotExists";
     private static final String WITH_ITEMS = "fillItemDetail";
     private static final int PAGE_SIZE = 50;
-    private static final int LIST_CHARACTERS_MAX = 24 << 20;
+    private static final long ITEM_BYTES = 448;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "yyyy-MM-dd'T'HH:mm:ss.SSSxx", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -162,14 +165,19 @@ final class ManagementRoutes implements Routes {
     }
 
     private CompletableFuture<Map<String, ObjectNode>> items(Principal caller, Coordinate file) {
-        return drafts.of(caller, file).thenCombine(readSettings(caller, file), (draft, stored) -> {
+        return drafts.listOpen(caller, file.environment()).thenCompose(open -> items(caller, file, open));
+    }
+
+    private CompletableFuture<Map<String, ObjectNode>> items(Principal caller, Coordinate file, List<Change> open) {
+        return drafts.of(caller, file, open).thenCombine(readSettings(caller, file), (draft, stored) -> {
             Map<String, ItemNote> notes = Namespaces.isProperties(file.file())
                     ? ItemNote.readAll(draft.text())
                     : Map.of(Namespaces.CONTENT, ItemNote.readTags(stored, file.cluster()));
             Map<String, ObjectNode> all = new LinkedHashMap<>();
-            items(caller, file, draft.text())
-                    .forEach((key, value) ->
-                            all.put(key, notes.getOrDefault(key, ItemNote.NONE).toItem(key, value)));
+            Map<String, String> values = items(caller, file, draft.text());
+            ParseMeter.countWhileReachable(all, ITEM_BYTES * values.size());
+            values.forEach((key, value) ->
+                    all.put(key, notes.getOrDefault(key, ItemNote.NONE).toItem(key, value)));
             return all;
         });
     }
@@ -197,30 +205,33 @@ final class ManagementRoutes implements Routes {
 
     private CompletableFuture<Reply> namespaces(Request request) {
         return files.list(request.principal(), environment(request), request.path("app"), ReadLevel.LINEARIZABLE)
-                .thenCompose(found -> {
-                    ArrayNode all = Json.object().putArray("all");
-                    CompletableFuture<Long> characters = CompletableFuture.completedFuture(0L);
-                    for (FileListing.Entry each : found.files())
-                        if (each.file().cluster().equals(request.path("cluster")))
-                            characters = characters.thenCompose(before -> describe(request, each.file())
-                                    .thenApply(namespace -> append(all, before, namespace)));
-                    return characters.thenApply(done -> Reply.json(200, all));
-                });
+                .thenCompose(found -> drafts.listOpen(request.principal(), environment(request))
+                        .thenCompose(open -> {
+                            ArrayNode all = Json.object().putArray("all");
+                            CompletableFuture<Long> characters = CompletableFuture.completedFuture(0L);
+                            for (FileListing.Entry each : found.files())
+                                if (each.file().cluster().equals(request.path("cluster")))
+                                    characters = characters.thenCompose(before -> describe(request, each.file(), open)
+                                            .thenApply(namespace -> append(all, before, namespace)));
+                            return characters.thenApply(done -> Reply.json(200, all));
+                        }));
     }
 
     /** Returns the size of the list with this namespace. */
     private static long append(ArrayNode list, long charactersBefore, ObjectNode namespace) {
-        long characters = charactersBefore + namespace.toString().length();
-        if (characters > LIST_CHARACTERS_MAX)
+        // As a tree, a namespace takes ten times as much memory.
+        String text = Json.write(namespace).toUtf8();
+        long characters = charactersBefore + text.length();
+        if (characters > ContentListLimit.charactersMax())
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
-                    "namespaces: more than " + LIST_CHARACTERS_MAX
+                    "namespaces: more than " + ContentListLimit.charactersMax()
                             + " characters (expected: one request per namespace)");
-        list.add(namespace);
+        list.addRawValue(new RawValue(text));
         return characters;
     }
 
-    private CompletableFuture<ObjectNode> describe(Request request, Coordinate file) {
+    private CompletableFuture<ObjectNode> describe(Request request, Coordinate file, List<Change> open) {
         Principal caller = request.principal();
         boolean withItems = !request.query(WITH_ITEMS).orElse("").matches("(?i)false|off|no|0");
         boolean extended = request.query(DraftStatus.FIELD).orElse("").matches("(?i)true|on|yes|1");
@@ -229,7 +240,7 @@ final class ManagementRoutes implements Routes {
                 .put("clusterName", file.cluster())
                 .put("namespaceName", file.file().replaceFirst("\\.properties$", ""))
                 .put("format", format(file.file()));
-        return items(caller, file)
+        return items(caller, file, open)
                 .thenCompose(items ->
                         extended ? markDraft(caller, file, namespace, items) : CompletableFuture.completedFuture(items))
                 .thenCombine(readSettings(caller, file), (items, stored) -> namespace
@@ -252,7 +263,9 @@ final class ManagementRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> namespace(Request request) {
-        return describe(request, file(request))
+        Coordinate file = file(request);
+        return drafts.listOpen(request.principal(), file.environment())
+                .thenCompose(open -> describe(request, file, open))
                 .thenApply(namespace -> Reply.json(200, namespace.put("namespaceName", request.path("namespace"))));
     }
 

@@ -6,6 +6,7 @@ import dev.attune.centre.files.FileListing;
 import dev.attune.centre.files.FileService;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.facades.ContentListLimit;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -20,7 +21,6 @@ import java.util.function.Predicate;
 /** Searches the configurations of a namespace, as Nacos' console and tools do. Thread-safe; never blocks. */
 final class ConfigSearch {
     private static final int PAGE_SIZE = 10;
-    private static final int PAGE_CHARACTERS_MAX = 24 << 20;
 
     private final FileService files;
     private final Configs configs;
@@ -149,10 +149,10 @@ final class ConfigSearch {
             ObjectNode item = view.toJson(api, key);
             if (api == NacosApi.V3) item.remove("content");
             characters += item.path("content").asText().length();
-            if (characters > PAGE_CHARACTERS_MAX)
+            if (characters > ContentListLimit.charactersMax())
                 throw new AttuneException(
                         ErrorCode.TOO_LARGE,
-                        "pageSize: the contents of this page have more than " + PAGE_CHARACTERS_MAX
+                        "pageSize: the contents of this page have more than " + ContentListLimit.charactersMax()
                                 + " characters (expected: a smaller page)");
             all.add(item);
         }

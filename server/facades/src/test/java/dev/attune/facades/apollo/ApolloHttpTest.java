@@ -353,6 +353,41 @@ final class ApolloHttpTest {
     }
 
     @Test
+    void namespaceList_isLimitedByTheHeap() throws Exception {
+        for (int i = 0; i < 4; i++) server.release("wide", i + ".txt", "x".repeat(300_000));
+        String all = "/openapi/v1/envs/PRO/apps/wide/clusters/default/namespaces";
+        assertThat(server.call("GET", all, "", "Authorization", "admin")).startsWith("200");
+        ParseMemory smallHeap = new ParseMemory() {
+            @Override
+            public long heapBytes() {
+                return 20_000_000;
+            }
+
+            @Override
+            public void admit(long textBytes) {}
+
+            @Override
+            public Account open(boolean waits) {
+                return new Account() {
+                    @Override
+                    public void add(long bytes) {}
+
+                    @Override
+                    public void close(Object result) {}
+                };
+            }
+        };
+        ParseMeter.install(smallHeap);
+        try {
+            assertThat(server.call("GET", all, "", "Authorization", "admin"))
+                    .startsWith("413")
+                    .contains("more than 1000000 characters");
+        } finally {
+            ParseMeter.uninstall(smallHeap);
+        }
+    }
+
+    @Test
     void managementToken_mayHaveTheBearerScheme() throws Exception {
         assertThat(server.call("GET", "/openapi/v1/apps", "", "Authorization", "Bearer admin"))
                 .startsWith("200");

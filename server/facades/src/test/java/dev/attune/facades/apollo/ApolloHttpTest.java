@@ -373,7 +373,7 @@ final class ApolloHttpTest {
                     public void add(long bytes) {}
 
                     @Override
-                    public void close(Object result) {}
+                    public void close(@Nullable Object result) {}
                 };
             }
         };

@@ -90,7 +90,7 @@ final class BulkRequestQueue {
     }
 
     private synchronized void remove(CompletableFuture<Void> turn) {
-        waiting.removeIf(each -> each.start.equals(turn));
+        waiting.removeIf(each -> each.start == turn);
     }
 
     private synchronized @Nullable Turn passOn() {

@@ -25,6 +25,8 @@ public record Scope(
 
     public static final int GROUPS_MAX = 32;
 
+    private static final int GRANTS_MAX = 64;
+
     private static final String FOLDER = "group/";
     private static final Bytes NONE_STORED = NONE.encode();
 
@@ -38,7 +40,7 @@ public record Scope(
         this.grants = grants == null ? List.of() : List.copyOf(grants);
         this.groups = groups == null ? List.of() : List.copyOf(groups);
         this.groups.forEach(each -> Names.require("group", each));
-        if (this.grants.size() + this.keys.size() > 64 || this.groups.size() > GROUPS_MAX)
+        if (this.grants.size() + this.keys.size() > GRANTS_MAX || this.groups.size() > GROUPS_MAX)
             throw new IllegalArgumentException("grants, groups: too many (expected: <= 64 and <= 32)");
     }
 

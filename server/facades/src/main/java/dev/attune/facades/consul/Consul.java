@@ -9,6 +9,8 @@ import dev.attune.http.Facade;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.RouteTable;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +49,13 @@ public final class Consul implements ForeignProtocol {
         status.mount(checked);
         RevisionClock clock = new RevisionClock(System::nanoTime);
         services.vertx().setPeriodic(SAMPLE_MILLIS, tick -> {
-            clock.sample(services.host().cluster().get().revision());
-            status.sample();
+            try {
+                clock.sample(services.host().cluster().get().revision());
+                status.sample();
+            } catch (AttuneException e) {
+                // The timer outlasts the store when the node stops.
+                if (e.code() != ErrorCode.UNAVAILABLE) throw e;
+            }
         });
         ConsulTxnRunner transactions = new ConsulTxnRunner(services.keys(), new LockChecker(services.keys(), clock));
         new ConsulKvRoutes(services.keys(), services.streams(), transactions, status).mount(checked);

@@ -2,6 +2,8 @@ package dev.attune.server.state;
 
 import dev.attune.consensus.StateMachine;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
 import dev.attune.store.CommandCodec;
@@ -31,6 +33,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final HashTrail trail = new HashTrail();
     private volatile long revision;
+    private volatile boolean closed;
     private volatile long appliedIndex;
     private volatile long indexBytes;
     private volatile long requestIndexBytes;
@@ -174,6 +177,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
     public <R> R inspect(Function<Store, R> look) {
         lock.readLock().lock();
         try {
+            if (closed) throw new AttuneException(ErrorCode.UNAVAILABLE, "The node is stopping.");
             return look.apply(store);
         } finally {
             lock.readLock().unlock();
@@ -212,6 +216,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
     public void close() {
         lock.writeLock().lock();
         try {
+            closed = true;
             store.commit();
             store.close();
         } finally {

@@ -43,6 +43,11 @@ public final class LargeWork {
         if (EXCLUSIVE_COUNT.getAndIncrement() == 0) enqueue(LargeWork::runExclusive);
     }
 
+    /** Returns whether the caller runs on one of these threads. */
+    public static boolean isCurrentThread() {
+        return Thread.currentThread() instanceof LargeWorkThread;
+    }
+
     /** Returns whether the caller runs in a task of {@link #executeExclusively}. */
     public static boolean isExclusive() {
         return Thread.currentThread() instanceof LargeWorkThread thread && thread.exclusive;
@@ -90,7 +95,7 @@ public final class LargeWork {
     /** Returns the executor for an input of this size. Large work continues on its thread, so that its input waits in no queue. */
     public static Executor executorFor(long bytes, Executor usual) {
         return ReadAccount.propagate(work -> {
-            if (Thread.currentThread() instanceof LargeWorkThread) work.run();
+            if (isCurrentThread()) work.run();
             else if (bytes > BYTES) enqueue(work);
             else usual.execute(work);
         });

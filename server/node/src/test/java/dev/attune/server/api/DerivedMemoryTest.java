@@ -53,6 +53,18 @@ final class DerivedMemoryTest extends SharedNodeFixture {
     }
 
     @Test
+    void mediumFileOfASubscriber_isNotParsedOnAThreadForSmallReads() throws Exception {
+        callOk("PUT", ENV + "/apps/medium/files/a.yaml", "v: " + "x".repeat(2 * LENGTH));
+        memory.deliveryThreads.clear();
+
+        try (var events = node.stream(ENV + "/apps/medium/subscribe", node.administrator())) {
+            assertThat(events.readNBytes(LENGTH)).hasSize(LENGTH);
+        }
+
+        assertThat(memory.deliveryThreads).contains("attune-large-work");
+    }
+
+    @Test
     void policyFiles_areLimitedInTotal() throws Exception {
         memory.heapBytes = 16 << 20;
         String policy =

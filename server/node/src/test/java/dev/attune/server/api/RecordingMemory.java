@@ -2,12 +2,15 @@ package dev.attune.server.api;
 
 import dev.attune.config.format.ParseMemory;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Records what stays counted, and lets a test set the heap size from which limits are derived. */
 final class RecordingMemory implements ParseMemory {
     final Map<Class<?>, Long> retained = new ConcurrentHashMap<>();
+    final Queue<String> deliveryThreads = new ConcurrentLinkedQueue<>();
     volatile long heapBytes = 1 << 30;
 
     @Override
@@ -20,6 +23,7 @@ final class RecordingMemory implements ParseMemory {
 
     @Override
     public ParseMemory.Account open(boolean waits) {
+        if (waits) deliveryThreads.add(Thread.currentThread().getName());
         return new ParseMemory.Account() {
             private long total;
 

@@ -22,6 +22,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads an application's current files, and those of the applications they import from, out of the keyspace. */
 final class ApplicationReader {
+    private static final int INLINE_BYTES = 64 << 10;
 
     private final KeyspaceClient reads;
     private final FileCache cache;
@@ -129,7 +131,8 @@ final class ApplicationReader {
     private CompletableFuture<Result> releases(Loading loading) {
         while (!loading.missing.isEmpty()) {
             CompletableFuture<Void> step = CompletableFuture.supplyAsync(
-                            () -> loadNextRelease(loading), cache.executorFor(loading.bytes, Runnable::run))
+                            () -> loadRelease(loading, loading.missing.removeFirst()),
+                            cache.executorFor(loading.bytes, Runnable::run))
                     .thenCompose(read -> read);
             // A loop where reads complete at once, so that many files do not make a deep stack.
             if (!step.isDone() || step.isCompletedExceptionally()) return step.thenCompose(done -> releases(loading));
@@ -137,18 +140,29 @@ final class ApplicationReader {
         return nextApplication(loading);
     }
 
-    private CompletableFuture<Void> loadNextRelease(Loading loading) {
-        ApplicationState.Held next = loading.missing.removeFirst();
-        return reads.one(FileKeys.release(next.file(), next.release()), ReadLevel.atLeast(loading.revision))
-                .thenAccept(found -> {
-                    Found file = loading.files.get(next.file());
-                    if (found.isPresent() && file != null)
-                        loading.add(
-                                file,
-                                next.release(),
-                                parse(file.file, file.pointer, StoredRelease.decode(found.get())));
-                    if (admit != null) admit.accept(loading.bytes);
-                });
+    private CompletableFuture<Void> loadRelease(Loading loading, ApplicationState.Held next) {
+        return readRelease(loading, next).thenCompose(found -> {
+            loading.storedBytes += found.map(each -> each.value().size()).orElse(0);
+            // A request is refused during congestion. A follower is not, so it leaves the threads for small reads.
+            if (admit == null && loading.storedBytes > INLINE_BYTES && !LargeWork.isCurrentThread())
+                return CompletableFuture.supplyAsync(
+                                () -> readRelease(loading, next).thenAccept(again -> addRelease(loading, next, again)),
+                                LargeWork::execute)
+                        .thenCompose(added -> added);
+            addRelease(loading, next, found);
+            return CompletableFuture.completedFuture(null);
+        });
+    }
+
+    private CompletableFuture<Optional<KeyValue>> readRelease(Loading loading, ApplicationState.Held next) {
+        return reads.one(FileKeys.release(next.file(), next.release()), ReadLevel.atLeast(loading.revision));
+    }
+
+    private void addRelease(Loading loading, ApplicationState.Held next, Optional<KeyValue> found) {
+        Found file = loading.files.get(next.file());
+        if (found.isPresent() && file != null)
+            loading.add(file, next.release(), parse(file.file, file.pointer, StoredRelease.decode(found.get())));
+        if (admit != null) admit.accept(loading.bytes);
     }
 
     /** Parses a release into the cache. For a follower, a large release without imports is parsed only when it is needed. */
@@ -204,6 +218,7 @@ final class ApplicationReader {
         private final Map<Coordinate, Found> files = new HashMap<>();
         private final ArrayDeque<ApplicationState.Held> missing = new ArrayDeque<>();
         private long bytes;
+        long storedBytes;
 
         Loading(long revision, boolean linearizable, Set<ApplicationState.Held> held) {
             this.revision = revision;

@@ -14,7 +14,6 @@ import dev.attune.centre.files.FileService;
 import dev.attune.centre.files.FileView;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.keyspace.ReadLevel;
-import dev.attune.config.change.Change;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
@@ -168,7 +167,8 @@ final class ManagementRoutes implements Routes {
         return drafts.listOpen(caller, file.environment()).thenCompose(open -> items(caller, file, open));
     }
 
-    private CompletableFuture<Map<String, ObjectNode>> items(Principal caller, Coordinate file, List<Change> open) {
+    private CompletableFuture<Map<String, ObjectNode>> items(
+            Principal caller, Coordinate file, Drafts.OwnChanges open) {
         return drafts.of(caller, file, open).thenCombine(readSettings(caller, file), (draft, stored) -> {
             Map<String, ItemNote> notes = Namespaces.isProperties(file.file())
                     ? ItemNote.readAll(draft.text())
@@ -231,7 +231,7 @@ final class ManagementRoutes implements Routes {
         return characters;
     }
 
-    private CompletableFuture<ObjectNode> describe(Request request, Coordinate file, List<Change> open) {
+    private CompletableFuture<ObjectNode> describe(Request request, Coordinate file, Drafts.OwnChanges open) {
         Principal caller = request.principal();
         boolean withItems = !request.query(WITH_ITEMS).orElse("").matches("(?i)false|off|no|0");
         boolean extended = request.query(DraftStatus.FIELD).orElse("").matches("(?i)true|on|yes|1");

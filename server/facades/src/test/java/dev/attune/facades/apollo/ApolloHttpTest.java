@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -385,6 +387,31 @@ final class ApolloHttpTest {
         } finally {
             ParseMeter.uninstall(smallHeap);
         }
+    }
+
+    @Test
+    void concurrentItemEdits_areAllReleased() throws Exception {
+        String namespace = "/openapi/v1/envs/PRO/apps/busy/clusters/default/namespaces/application";
+        List<FutureTask<String>> edits = IntStream.range(0, 8)
+                .mapToObj(i -> new FutureTask<>(() -> server.call(
+                        "POST",
+                        namespace + "/items",
+                        "{\"key\":\"k" + i + "\",\"value\":\"1\"}",
+                        "Authorization",
+                        "admin")))
+                .toList();
+
+        edits.forEach(each -> new Thread(each).start());
+
+        for (FutureTask<String> each : edits) assertThat(each.get()).startsWith("200");
+        assertThat(server.call("POST", namespace + "/releases", "{}", "Authorization", "admin"))
+                .contains("k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7");
+
+        server.call("DELETE", namespace + "/items/k0", "", "Authorization", "admin");
+        server.release("busy", "application.properties", "other=1");
+        assertThat(server.call("POST", namespace + "/releases", "{}", "Authorization", "admin"))
+                .startsWith("409")
+                .contains("attune change reject");
     }
 
     @Test

@@ -101,12 +101,12 @@ public final class ChangeService {
     CompletableFuture<Change> create(
             Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
         return encrypt(caller, environment, given)
-                .thenCompose(texts -> storeDraft(caller, environment, message, texts, plan));
+                .thenCompose(texts -> storeDraft(caller, environment, freshId(), message, texts, plan));
     }
 
     private CompletableFuture<Change> storeDraft(
-            Principal caller, String environment, String message, List<Text> texts, ReleasePlan plan) {
-        Change change = draft(freshId(), caller, message, clock.millis(), texts);
+            Principal caller, String environment, String id, String message, List<Text> texts, ReleasePlan plan) {
+        Change change = draft(id, caller, message, clock.millis(), texts);
         return checked(environment, change, texts)
                 .thenCompose(valid -> checkPlan(caller, environment, change, plan))
                 .thenCompose(planWrite -> {
@@ -114,8 +114,7 @@ public final class ChangeService {
                     puts.add(planWrite);
                     puts.add(audit.record(caller.name(), "change.create", environment + "/" + change.id(), message));
                     Compare fresh = Compare.absent(Change.key(environment, change.id()));
-                    return reads.run(new Operation.Txn(List.of(fresh), puts, List.of()))
-                            .thenApply(done -> change);
+                    return stored.runIf(List.of(fresh), puts).thenApply(done -> change);
                 });
     }
 
@@ -163,38 +162,43 @@ public final class ChangeService {
                 id, ChangeState.DRAFT, author.name(), message, createdMillis, edits, List.of(), 0, "", List.of());
     }
 
-    /** Replaces the edits of a draft; nobody but its author may. */
-    public CompletableFuture<Change> edit(
-            Principal caller, String environment, String id, String message, List<Text> given) {
-        return edit(caller, environment, id, message, given, ReleasePlan.NONE);
-    }
-
-    /** Replaces the edits and the release plan of a draft. */
+    /** Replaces the edits and the release plan of a draft. Only its author may. */
     CompletableFuture<Change> edit(
             Principal caller, String environment, String id, String message, List<Text> given, ReleasePlan plan) {
+        return encrypt(caller, environment, given).thenCompose(texts -> held(caller, Verb.EDIT, environment, id)
+                .thenCompose(held -> replaceDraft(caller, held, message, texts, plan)));
+    }
+
+    /** Creates or replaces a draft. Fails with {@code CONFLICT} if it is no longer as the caller has read it. */
+    public CompletableFuture<Change> saveIfUnchanged(
+            Principal caller, String environment, DraftVersion read, String message, List<Text> given) {
         return encrypt(caller, environment, given)
-                .thenCompose(texts -> replaceDraft(caller, environment, id, message, texts, plan));
+                .thenCompose(texts -> read.change() == null
+                        ? storeDraft(caller, environment, read.id(), message, texts, ReleasePlan.NONE)
+                        : held(caller, Verb.EDIT, environment, read.id())
+                                .thenCompose(held -> stored.requireVersion(held, read))
+                                .thenCompose(held -> replaceDraft(caller, held, message, texts, ReleasePlan.NONE)));
     }
 
     private CompletableFuture<Change> replaceDraft(
-            Principal caller, String environment, String id, String message, List<Text> texts, ReleasePlan plan) {
-        return held(caller, Verb.EDIT, environment, id).thenCompose(held -> {
-            held.flow().requireOpen(held.change());
-            if (!held.change().author().equals(caller.name()))
-                throw new AttuneException(
-                        ErrorCode.PERMISSION_DENIED, "Only " + held.change().author() + " may edit this draft.");
-            Change next = draft(id, caller, message, held.change().createdMillis(), texts);
-            return checked(environment, next, texts)
-                    .thenCompose(valid -> checkPlan(caller, environment, next, plan))
-                    .thenCompose(planWrite -> {
-                        List<Operation> puts = puts(environment, next, texts);
-                        puts.add(planWrite);
-                        for (int i = texts.size(); i < held.change().edits().size(); i++)
-                            puts.add(Operation.Delete.of(Change.textKey(environment, id, i)));
-                        puts.add(audit.record(caller.name(), "change.edit", environment + "/" + id, message));
-                        return stored.run(held, puts).thenApply(done -> next);
-                    });
-        });
+            Principal caller, StoredChanges.Held held, String message, List<Text> texts, ReleasePlan plan) {
+        String environment = held.environment();
+        String id = held.change().id();
+        held.flow().requireOpen(held.change());
+        if (!held.change().author().equals(caller.name()))
+            throw new AttuneException(
+                    ErrorCode.PERMISSION_DENIED, "Only " + held.change().author() + " may edit this draft.");
+        Change next = draft(id, caller, message, held.change().createdMillis(), texts);
+        return checked(environment, next, texts)
+                .thenCompose(valid -> checkPlan(caller, environment, next, plan))
+                .thenCompose(planWrite -> {
+                    List<Operation> puts = puts(environment, next, texts);
+                    puts.add(planWrite);
+                    for (int i = texts.size(); i < held.change().edits().size(); i++)
+                        puts.add(Operation.Delete.of(Change.textKey(environment, id, i)));
+                    puts.add(audit.record(caller.name(), "change.edit", environment + "/" + id, message));
+                    return stored.run(held, puts).thenApply(done -> next);
+                });
     }
 
     private CompletableFuture<List<Text>> encrypt(Principal caller, String environment, List<Text> given) {

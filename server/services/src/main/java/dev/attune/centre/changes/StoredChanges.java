@@ -211,9 +211,25 @@ final class StoredChanges {
 
     /** Writes when the change is as it was read. */
     CompletableFuture<Void> run(Held held, List<Operation> writes) {
-        return reads.run(new Operation.Txn(held.unchanged(), writes, List.of())).thenAccept(done -> {
-            if (!done.succeeded())
-                throw new AttuneException(ErrorCode.CONFLICT, "The change was taken a step further meanwhile.");
+        return runIf(held.unchanged(), writes);
+    }
+
+    /** Writes if the conditions hold, and otherwise fails with {@code CONFLICT}. */
+    CompletableFuture<Void> runIf(List<Compare> conditions, List<Operation> writes) {
+        return reads.run(new Operation.Txn(conditions, writes, List.of())).thenAccept(done -> {
+            if (!done.succeeded()) throw createConflict();
         });
+    }
+
+    /** Fails with {@code CONFLICT} if the change or its texts differ from a version that was read earlier. */
+    CompletableFuture<Held> requireVersion(Held held, DraftVersion read) {
+        return texts(held.environment, held.change).thenApply(texts -> {
+            if (!read.equals(new DraftVersion(held.change.id(), held.change, texts))) throw createConflict();
+            return held;
+        });
+    }
+
+    private static AttuneException createConflict() {
+        return new AttuneException(ErrorCode.CONFLICT, "The change was taken a step further meanwhile.");
     }
 }

@@ -83,7 +83,29 @@ final class ReadAccountTest {
         await().until(turns.get(16)::isCompletedExceptionally);
 
         assertThat(turns.get(0)).isNotDone();
-        assertThat(memory.reads().refused()).isPositive();
+        assertThat(memory.bulk().refused()).isPositive();
+    }
+
+    @Test
+    void bulkRequests_shareTheBudgetWithAllOthers() {
+        MemoryBudget shared = new MemoryBudget(() -> 400L << 20);
+        var accounts = Stream.generate(() -> new ReadAccount(shared, () -> false))
+                .limit(3)
+                .toList();
+        var turns = accounts.stream().map(ReadAccount::awaitTurn).toList();
+        assertThat(turns).extracting(CompletableFuture::isDone).containsExactly(true, true, false);
+        assertThat(shared.bulk().used()).isEqualTo(200L << 20);
+
+        shared.responses().reservation().resize(150L << 20);
+        assertThat(shared.documents().limit()).isEqualTo(50L << 20);
+
+        shared.files().reservation().resize(80L << 20);
+        accounts.get(0).close();
+        assertThat(turns.get(2)).as("room for only one").isNotDone();
+        accounts.get(1).close();
+        assertThat(turns.get(2)).isCompleted();
+        accounts.get(2).close();
+        assertThat(shared.bulk().used()).isZero();
     }
 
     @Test

@@ -55,7 +55,7 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
         return SystemKeys.of(FOLDER + scope);
     }
 
-    static KeyRange all() {
+    public static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of(FOLDER));
     }
 

@@ -9,6 +9,7 @@ import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
 import dev.attune.facades.ReleaseMessage;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -89,9 +90,9 @@ final class Configs {
                     ? CompletableFuture.completedFuture(ConfigMetadata.NONE)
                     : metadata.read(caller, config.file(), ReadLevel.STALE);
             CompletableFuture<Optional<ReleaseDetails>> first = allMetadata
-                    ? found(() -> readDetails(caller, config, 1))
+                    ? found(() -> readDetails(caller, new ReleaseId(config.file(), 1, config.revision())))
                     : CompletableFuture.completedFuture(Optional.empty());
-            return readDetails(caller, config, config.release())
+            return readCurrentDetails(caller, config)
                     .thenCompose(release -> first.thenCombine(
                             stored,
                             (created, more) ->
@@ -99,16 +100,27 @@ final class Configs {
         });
     }
 
-    private CompletableFuture<ReleaseDetails> readDetails(Principal caller, NacosConfig config, long number) {
-        ReleaseId id = new ReleaseId(config.file(), number, config.revision());
+    private CompletableFuture<ReleaseDetails> readCurrentDetails(Principal caller, NacosConfig config) {
+        ReleaseId id = new ReleaseId(config.file(), config.release(), config.revision());
+        CompletableFuture<ReleaseDetails> known = details.get(id);
+        if (known != null && !known.isCompletedExceptionally()) return ReadAccount.propagate(known);
+        long bytes = config.content().length();
+        return ReadAccount.reserve(bytes * MemoryBudget.READ_WEIGHT)
+                .thenCompose(reserved -> ReadAccount.propagate(findOrReadDetails(caller, id)));
+    }
+
+    private CompletableFuture<ReleaseDetails> findOrReadDetails(Principal caller, ReleaseId id) {
         CompletableFuture<ReleaseDetails> known = details.get(id);
         if (known != null && !known.isCompletedExceptionally()) return known;
-        known = ReadAccount.callUncounted(
-                        () -> files.read(caller, config.file(), number, ReadLevel.atLeast(config.revision())))
-                .thenApply(ReleaseDetails::of);
+        known = ReadAccount.callReserved(() -> readDetails(caller, id));
         if (details.size() >= DETAILS_MAX) details.clear();
         details.put(id, known);
         return known;
+    }
+
+    private CompletableFuture<ReleaseDetails> readDetails(Principal caller, ReleaseId id) {
+        return files.read(caller, id.file, id.release, ReadLevel.atLeast(id.revision))
+                .thenApply(ReleaseDetails::of);
     }
 
     /** Returns the file that holds a configuration, or would hold it. */

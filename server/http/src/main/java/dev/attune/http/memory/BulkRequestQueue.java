@@ -7,31 +7,31 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how many bulk requests run at once. A bulk request, such as a comparison of two environments, reads much stored data.
- * What it retains has a size limit, but its size is not known in advance. Thread-safe; never blocks.
+ * What it retains has a size limit, but its size is not known in advance, so each turn reserves a fixed amount.
+ * Thread-safe; never blocks.
  */
 final class BulkRequestQueue {
-    private static final long BUDGET_BYTES_PER_REQUEST = 200L << 20;
+    private static final long TURN_BYTES = 100L << 20;
     // A burst arrives before any request is overdue. After a moment, those that are still far back are refused.
     private static final int BURST_PLACES = 16;
     private static final Executor AFTER_BURST =
             CompletableFuture.delayedExecutor(400, TimeUnit.MILLISECONDS, Runnable::run);
 
-    private final LongSupplier budgetBytes;
-    private final Runnable countRefusal;
+    private final MemoryShare share;
+    private final Reservation held;
     // Guarded by this.
     private final Queue<Turn> waiting = new ArrayDeque<>();
     private int running;
 
     private record Turn(CompletableFuture<Void> start, long sinceNanos) {}
 
-    BulkRequestQueue(LongSupplier budgetBytes, Runnable countRefusal) {
-        this.countRefusal = countRefusal;
-        this.budgetBytes = budgetBytes;
+    BulkRequestQueue(MemoryShare share) {
+        this.share = share;
+        this.held = share.reservation();
     }
 
     /**
@@ -41,7 +41,7 @@ final class BulkRequestQueue {
      */
     synchronized CompletableFuture<Void> enter(boolean refusable) {
         if (running < runningMax()) {
-            running++;
+            setRunning(running + 1);
             return CompletableFuture.completedFuture(null);
         }
         Turn oldest = waiting.peek();
@@ -61,11 +61,16 @@ final class BulkRequestQueue {
     }
 
     private long runningMax() {
-        return Math.max(1, budgetBytes.getAsLong() / BUDGET_BYTES_PER_REQUEST);
+        return Math.max(1, share.limit() / TURN_BYTES);
+    }
+
+    private void setRunning(int count) {
+        running = count;
+        held.resize(count * Math.min(TURN_BYTES, share.idleLimit()));
     }
 
     private AttuneException refusal() {
-        countRefusal.run();
+        share.countRefusal();
         return new AttuneException(
                 ErrorCode.OVERLOADED,
                 "This node is busy with requests that read much stored data (limit: " + runningMax()
@@ -94,8 +99,8 @@ final class BulkRequestQueue {
     }
 
     private synchronized @Nullable Turn passOn() {
-        Turn next = waiting.poll();
-        if (next == null) running--;
+        Turn next = running > runningMax() ? null : waiting.poll();
+        if (next == null) setRunning(running - 1);
         return next;
     }
 }

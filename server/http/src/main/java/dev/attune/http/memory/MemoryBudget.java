@@ -43,10 +43,16 @@ public final class MemoryBudget {
     private final MemoryShare rollouts;
     private final List<MemoryShare> shares;
     private final MemoryShare documents;
+    private final MemoryShare bulk;
+    private final MemoryShare settings;
     private final BulkRequestQueue bulkRequests;
 
-    /** @param bytes returns the size of the budget, which may change */
-    public MemoryBudget(LongSupplier bytes) {
+    /** @param total returns the size of the budget, which may change */
+    public MemoryBudget(LongSupplier total) {
+        // Stored settings cannot be refused or evicted, so they come first. Writes of settings have their own limits.
+        settings = new MemoryShare("settings", () -> total.getAsLong() / 2);
+        LongSupplier bytes =
+                () -> total.getAsLong() - Math.min(settings.limit(), settings.used() / STEP_BYTES * STEP_BYTES);
         List<MemoryShare> lasting = new ArrayList<>();
         // The higher total lets an operator connect and roll out when the others are full.
         connections = addLasting(lasting, "connections", bytes, 55, LASTING_PERCENT + 5);
@@ -71,13 +77,20 @@ public final class MemoryBudget {
                 List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes);
         LongSupplier unused = () -> Math.max(0, rest.getAsLong() - sumUsed(fixed));
         reads = new MemoryShare("reads", () -> Math.min(rest.getAsLong() / 100 * 12, unused.getAsLong()));
+        bulk = new MemoryShare(
+                "bulk",
+                () -> Math.max(0, Math.min(rest.getAsLong() / 2, unused.getAsLong() - reads.used())),
+                () -> bytes.getAsLong() / 2,
+                false);
         documents = new MemoryShare(
                 "documents",
-                () -> Math.max(DOCUMENT_BYTES_MIN, Math.min(rest.getAsLong() / 4, unused.getAsLong() - reads.used())));
-        shares = Stream.of(lasting, fixed, List.of(reads, documents))
+                () -> Math.max(
+                        DOCUMENT_BYTES_MIN,
+                        Math.min(rest.getAsLong() / 4, unused.getAsLong() - reads.used() - bulk.used())));
+        shares = Stream.of(List.of(settings), lasting, fixed, List.of(reads, bulk, documents))
                 .flatMap(List::stream)
                 .toList();
-        bulkRequests = new BulkRequestQueue(bytes, reads::countRefusal);
+        bulkRequests = new BulkRequestQueue(bulk);
     }
 
     /** Returns the budget of this JVM's heap, which shrinks as the key index grows. */
@@ -133,6 +146,16 @@ public final class MemoryBudget {
     /** The stored data that requests in progress have read. See {@link ReadAccount}. */
     public MemoryShare reads() {
         return reads;
+    }
+
+    /** The bulk requests that are running. See {@link BulkRequestQueue}. */
+    public MemoryShare bulk() {
+        return bulk;
+    }
+
+    /** The stored policies and settings that background tasks keep in memory. */
+    public MemoryShare settings() {
+        return settings;
     }
 
     /** Read results, and responses and stream messages that clients have not yet received. */

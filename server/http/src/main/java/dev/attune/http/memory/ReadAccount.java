@@ -53,10 +53,21 @@ public final class ReadAccount {
     }
 
     /**
-     * Runs reads that must not wait for a turn. Use it if a thread blocks on them or if several requests share their result, because the
-     * request that has the turn could be waiting for them. Use it also for reads that have a reservation of their own.
+     * Counts memory that the caller's request is about to derive from stored data. Completes when the request may allocate it, which can
+     * take until its turn as a bulk request. The caller must therefore hold nothing that other requests wait for.
      */
-    public static <T> T callUncounted(Supplier<T> reads) {
+    public static CompletableFuture<Void> reserve(long heapBytes) {
+        ReadAccount account = current();
+        if (account == null) return CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> admitted = account.add(heapBytes / MemoryBudget.READ_WEIGHT);
+        return admitted.isDone() ? admitted : propagate(admitted.thenRunAsync(() -> {}, LargeWork::execute));
+    }
+
+    /**
+     * Runs reads whose memory is already reserved, with {@link #reserve} or in another share. They never wait for a turn, so a thread may
+     * block on them, and several requests may share their result.
+     */
+    public static <T> T callReserved(Supplier<T> reads) {
         return callWith(null, reads);
     }
 

@@ -52,6 +52,7 @@ import dev.attune.server.api.ClusterRoutes;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.session.SessionRoutes;
 import dev.attune.server.session.SessionServices;
+import dev.attune.server.state.SettingsMemory;
 import java.time.Clock;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +95,7 @@ final class ServiceWiring {
         new GrayRoutes(files).mount(table);
         SettingsService settings = new SettingsService(reads, audit);
         new SettingsRoutes(settings).mount(table);
+        new SettingsMemory(reads, core.host()).start(core.threads().timer());
         ReleaseRetention retention = new ReleaseRetention(reads, audit, clock);
         new BulkFileRoutes(new BulkFileService(files, settings, secrets, retention)).mount(table);
         leader.every(3600, retention::run);
@@ -101,7 +103,7 @@ final class ServiceWiring {
         new ChangeRoutes(changes).mount(table);
         new DraftRoutes(new DraftService(files, writes)).mount(table);
         new PromotionRoutes(new PromotionService(files, settings, changes, writes, secrets, clock)).mount(table);
-        leader.every(1, changes::releaseDue);
+        leader.every(1, () -> new ReadAccount(core.host().memory(), () -> false).run(changes::releaseDue));
         Executor workers = ReadAccount.propagate(core.threads().readers());
         new ApplyRoutes(new ApplyService(core.keyspace(), writes, secrets, settings, changes, audit, workers))
                 .mount(table);

@@ -2,6 +2,7 @@ package dev.attune.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.format.Document;
@@ -65,7 +66,7 @@ final class DerivedMemoryTest extends SharedNodeFixture {
     }
 
     @Test
-    void policyFiles_areLimitedInTotal() throws Exception {
+    void policyFiles_areLimitedInTotal_andCountedInTheBudget() throws Exception {
         memory.heapBytes = 16 << 20;
         String policy =
                 "kind: TuningPolicy\nmetadata: {name: p, app: APP}\nspec: {key: k, envelope: [1, 9], steps: {when: 'avg(m, 30s) > 1', set: 2}}\n#"
@@ -78,7 +79,9 @@ final class DerivedMemoryTest extends SharedNodeFixture {
                 .contains("would exceed 65536 bytes");
 
         callOk("PUT", ENV + "/apps/a/files/p.policy", policy.replace("APP", "a") + "x".repeat(5_000));
+        await().until(() -> readSettingsBytes() > 60 * 45_000);
         callOk("DELETE", ENV + "/apps/a/files/p.policy", "");
+        await().until(() -> readSettingsBytes() < 45_000);
         callOk("PUT", ENV + "/apps/b/files/p.policy", policy.replace("APP", "b"));
     }
 
@@ -102,6 +105,16 @@ final class DerivedMemoryTest extends SharedNodeFixture {
         memory.heapBytes = 128 << 20;
 
         assertThatThrownBy(() -> promotion.apply(selected)).hasMessageContaining("Matching the list elements");
+    }
+
+    private long readSettingsBytes() throws Exception {
+        String name = "attune_memory_used_bytes{share=\"settings\"} ";
+        return call("GET", "/metrics", "")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> Long.parseLong(line.substring(name.length())))
+                .sum();
     }
 
     private static Document parse(String yaml) {

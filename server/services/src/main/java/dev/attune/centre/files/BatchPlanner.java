@@ -15,6 +15,8 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.resolve.Layer;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -134,8 +136,15 @@ final class BatchPlanner {
 
     private CompletableFuture<Void> drainQueue() {
         if (queue.isEmpty()) return completedFuture(null);
-        return loop.map(Collections.nCopies(queue.size(), queue), same -> planFile(same.remove()))
+        return loop.map(Collections.nCopies(queue.size(), queue), same -> planNext())
                 .thenCompose(done -> drainQueue());
+    }
+
+    /** References can make a plan much larger than the content, so its size is counted before the next file is planned. */
+    private CompletableFuture<Void> planNext() {
+        long before = addedBytes;
+        return planFile(queue.remove())
+                .thenCompose(done -> ReadAccount.reserve(Math.max(0, addedBytes - before) * MemoryBudget.READ_WEIGHT));
     }
 
     /** Plans a file, or queues it again after the files that it turned out to need. */

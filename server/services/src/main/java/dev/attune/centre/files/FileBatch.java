@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +31,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileBatch {
     private static final int SMALL_FILES = 40;
+    // The stored state, the conditions and the operations of one file, without its content.
+    private static final long FILE_BYTES = 4 << 10;
 
     private final FileWrites writes;
     private final AsyncLoop loop;
-    // Large batches are planned one at a time, which limits their memory.
-    private final AtomicReference<CompletableFuture<?>> lastLarge = new AtomicReference<>(completedFuture(null));
 
     public FileBatch(FileWrites writes) {
         this.writes = writes;
@@ -141,20 +140,20 @@ public final class FileBatch {
     }
 
     private CompletableFuture<Checked> check(List<Item> items, Draft draft, Clearance clearance) {
-        Supplier<CompletableFuture<Checked>> planning = () ->
-                readSnapshots(items).thenCompose(files -> new BatchPlanner(writes, files, draft, clearance).run());
-        if (items.size() <= SMALL_FILES) return planning.get();
-        CompletableFuture<Void> finished = new CompletableFuture<>();
-        // Uncounted, because a bulk request may be waiting for this batch.
-        return ReadAccount.propagate(ReadAccount.callUncounted(() -> lastLarge
-                .getAndSet(finished)
-                .thenCompose(previous -> writes.keyspaceClient().requireFeature(ClusterFeature.LARGE_CHANGES))
-                .thenCompose(supported -> planning.get())
-                .whenComplete((done, failure) -> finished.complete(null))));
+        CompletableFuture<Void> supported = items.size() <= SMALL_FILES
+                ? completedFuture(null)
+                : ReadAccount.propagate(writes.keyspaceClient().requireFeature(ClusterFeature.LARGE_CHANGES));
+        return supported
+                .thenCompose(done -> readSnapshots(items))
+                .thenCompose(files -> new BatchPlanner(writes, files, draft, clearance).run());
+    }
+
+    private CompletableFuture<List<BatchPlanner.Member>> readSnapshots(List<Item> items) {
+        return ReadAccount.reserve(items.size() * FILE_BYTES).thenCompose(reserved -> readInOrder(items));
     }
 
     /** Only the first read asks the majority. */
-    private CompletableFuture<List<BatchPlanner.Member>> readSnapshots(List<Item> items) {
+    private CompletableFuture<List<BatchPlanner.Member>> readInOrder(List<Item> items) {
         AtomicReference<ReadLevel> level = new AtomicReference<>(ReadLevel.LINEARIZABLE);
         return loop.map(items, item -> FileSnapshot.read(
                         writes.keyspaceClient(),

@@ -25,6 +25,7 @@ public final class PolicySizeLimit {
     private static final int HEAP_DIVISOR = 256;
     // Higher than the limit for writes, so that concurrent releases and rollbacks do not stop a policy.
     private static final int LOADED_HEAP_DIVISOR = 192;
+    private static final int COMPILED_WEIGHT = 60;
 
     private PolicySizeLimit() {}
 
@@ -79,6 +80,17 @@ public final class PolicySizeLimit {
                         }));
             return remaining.thenApply(free -> skipped);
         });
+    }
+
+    /** Completes with the most memory that the stored policy files can take when they are compiled. */
+    public static CompletableFuture<Long> estimateCompiledBytes(KeyspaceClient reads) {
+        return reads.range(PolicyTexts.sources(), ReadLevel.STALE)
+                .thenCompose(sources -> measure(
+                        reads,
+                        sources.stream()
+                                .map(each -> PolicyTexts.source(each.key()))
+                                .toList()))
+                .thenApply(stored -> Math.min(stored, loadableBytes()) * COMPILED_WEIGHT);
     }
 
     /** Returns the message for a file of {@link #findSkipped}. */

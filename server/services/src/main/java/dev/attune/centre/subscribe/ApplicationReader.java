@@ -185,7 +185,7 @@ final class ApplicationReader {
 
     // A stale read waits for no other member, and this node had the release before.
     private ParsedRelease reread(Coordinate file, Pointer pointer, long number) {
-        KeyValue stored = ReadAccount.callUncounted(() -> reads.one(FileKeys.release(file, number), ReadLevel.STALE))
+        KeyValue stored = ReadAccount.callReserved(() -> reads.one(FileKeys.release(file, number), ReadLevel.STALE))
                 .join()
                 .orElseThrow(() -> new AttuneException(
                         ErrorCode.UNAVAILABLE,

@@ -101,7 +101,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         caller.requireReadable(spec.environment(), spec.application(), wish.files());
         memory.subscriptions().requireRoom(wish.estimateBytes());
         Reader reader = new Reader(caller.rights(), wish.asWritten(), wish.takesFolders());
-        return sink -> ReadAccount.callUncounted(() -> start(wish, reader, message -> {
+        return sink -> ReadAccount.callReserved(() -> start(wish, reader, message -> {
             auditSecrets(caller, message);
             return sink.offer(message);
         }));
@@ -156,7 +156,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         ViewKey view = new ViewKey(
                 Lookup.order(instance.cluster(), instance.dataCentre()), Set.of(), new Reader(caller.rights(), true));
         Reservation held = memory.responses().reservation();
-        return ReadAccount.callUncounted(
+        return ReadAccount.callReserved(
                         () -> createCountedReader(instance, held, 0).loadAt(revision))
                 .thenCompose(read -> build(read, () -> {
                     ApplicationState state = ImpactAnalyzer.state(application, read, cache);
@@ -175,7 +175,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         caller.require(List.of(Verb.READ), instance.environment(), instance.application(), "");
         Reservation held = memory.responses().reservation();
         return admit(instance, held)
-                .thenCompose(reserved -> ReadAccount.callUncounted(
+                .thenCompose(reserved -> ReadAccount.callReserved(
                         () -> createCountedReader(instance, held, reserved).load(Set.of(), Set.of())))
                 .thenCompose(read -> build(read, () -> encode.apply(effective(read, instance, caller))))
                 .thenCompose(encoded -> encoded)

@@ -7,6 +7,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
 import dev.attune.store.InMemoryRevisionStore;
+import dev.attune.store.ResultMeter;
 import dev.attune.store.Store;
 import dev.attune.store.WatchHub;
 import dev.attune.store.WatchSink;
@@ -77,6 +78,15 @@ public final class StoreKeyspace implements Keyspace, AutoCloseable {
     public CompletableFuture<List<Long>> lastChanges(List<KeyRange> ranges, long revision) {
         return own(() ->
                 ranges.stream().map(range -> store.lastChange(range, revision)).toList());
+    }
+
+    @Override
+    public CompletableFuture<Long> measure(List<KeyRange> ranges) {
+        return own(() -> {
+            ResultMeter size = ResultMeter.upTo(Long.MAX_VALUE);
+            ranges.forEach(each -> store.measure(Operation.Range.of(each), size));
+            return size.bytes();
+        });
     }
 
     @Override

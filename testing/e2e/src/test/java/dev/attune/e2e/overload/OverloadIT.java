@@ -253,7 +253,7 @@ class OverloadIT {
             String metrics = node.rest(API)
                     .send("GET", "/metrics", new byte[0], BodyHandlers.ofString())
                     .body();
-            for (String share : List.of("requests", "parsing", "writes", "reads", "responses", "updates"))
+            for (String share : List.of("requests", "parsing", "writes", "reads", "bulk", "responses", "updates"))
                 assertThat(metrics.lines().filter(line -> line.startsWith("attune_memory_used_bytes")))
                         .contains("attune_memory_used_bytes{share=\"" + share + "\"} 0");
         });

@@ -35,7 +35,7 @@ public final class TuneKeys {
     public static final Bytes TERM = SystemKeys.of("tune/term");
 
     /** Everything but decisions and outcomes: few and small, read as one. */
-    static KeyRange all() {
+    public static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of("tune/"));
     }
 

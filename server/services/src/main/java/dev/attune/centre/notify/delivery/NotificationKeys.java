@@ -26,7 +26,9 @@ public final class NotificationKeys {
     public static final Bytes DESTINATIONS = SystemKeys.of("notify/destinations");
 
     static final Bytes CURSOR = SystemKeys.of("notify/cursor");
-    static final KeyRange CHANNELS = prefix("channel/");
+    /** The channels of all environments. */
+    public static final KeyRange CHANNELS = prefix("channel/");
+
     static final KeyRange QUEUES = prefix("queue/");
 
     private NotificationKeys() {}

@@ -1,0 +1,58 @@
+package dev.attune.server.state;
+
+import dev.attune.autopilot.signals.SignalSettings;
+import dev.attune.autopilot.tuning.state.TuneKeys;
+import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.notify.delivery.NotificationKeys;
+import dev.attune.centre.policies.PolicySizeLimit;
+import dev.attune.http.memory.Reservation;
+import dev.attune.model.kv.KeyRange;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the stored policies and settings that background tasks keep in memory. Every node counts them, because any node can become the
+ * leader. Thread-safe.
+ */
+public final class SettingsMemory {
+    private static final Logger LOG = LoggerFactory.getLogger(SettingsMemory.class);
+    private static final int INTERVAL_SECONDS = 2;
+    // A list is held twice: as it is stored, and decoded.
+    private static final int LIST_WEIGHT = 2;
+    private static final List<KeyRange> LISTS =
+            List.of(TuneKeys.all(), SignalSettings.all(), NotificationKeys.CHANNELS);
+
+    private final KeyspaceClient reads;
+    private final StateHost host;
+    private final Reservation held;
+    private final AtomicBoolean measuring = new AtomicBoolean();
+    private volatile long measuredRevision;
+
+    public SettingsMemory(KeyspaceClient reads, StateHost host) {
+        this.reads = reads;
+        this.host = host;
+        this.held = host.memory().settings().reservation();
+    }
+
+    /** Keeps the count current until the timer is shut down. */
+    public void start(ScheduledExecutorService timer) {
+        timer.scheduleWithFixedDelay(this::measure, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void measure() {
+        long revision = host.revision();
+        if (revision == measuredRevision || !measuring.compareAndSet(false, true)) return;
+        reads.measure(LISTS)
+                .thenCompose(lists -> PolicySizeLimit.estimateCompiledBytes(reads)
+                        .thenAccept(policies -> held.resize(lists * LIST_WEIGHT + policies)))
+                .whenComplete((done, failure) -> {
+                    if (failure == null) measuredRevision = revision;
+                    else LOG.debug("event=settings-not-measured", failure);
+                    measuring.set(false);
+                });
+    }
+}

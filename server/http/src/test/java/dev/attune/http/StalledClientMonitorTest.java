@@ -1,5 +1,6 @@
 package dev.attune.http;
 
+import io.netty.buffer.ByteBuf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.http.memory.MemoryShare;
@@ -104,8 +105,9 @@ final class StalledClientMonitorTest {
 
         @Override
         protected void doWrite(ChannelOutboundBuffer queue) {
-            queue.removeBytes(freeBytes);
-            freeBytes = 0;
+            long taken = Math.min(freeBytes, ((ByteBuf) queue.current()).readableBytes());
+freeBytes -= taken;
+queue.removeBytes(taken);
             // From here on, Netty ignores ordinary flushes and waits for the selector.
             setOpWrite();
         }

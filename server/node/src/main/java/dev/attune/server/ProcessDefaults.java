@@ -14,6 +14,9 @@ final class ProcessDefaults {
             "pooled",
             "io.netty.allocator.maxOrder",
             "6",
+            // By default, the writes of a busy stream can keep an event loop from its sockets for a second.
+            "io.netty.eventLoop.maxTaskProcessingQuantumMs",
+            "100",
             // Raft would retain up to 256 message buffers of up to 4 MiB on each thread.
             "jraft.max_collector_size_per_thread",
             "0",

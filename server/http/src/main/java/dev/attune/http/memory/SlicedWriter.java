@@ -4,11 +4,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.Iterator;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
  * Writes a large array one slice at a time, each after the socket has taken the one before. A slow client then costs one slice, not a
- * copy of the array.
+ * copy of the array. Between two slices, the event loop serves its other connections, however fast the client reads.
  */
 public final class SlicedWriter {
     /** The size of a slice; anything smaller is written at once. */
@@ -54,23 +55,20 @@ public final class SlicedWriter {
     }
 
     private void next() {
-        Future<Void> slice;
-        do {
-            slice = writeSlice();
-        } while (slice.succeeded() && slices.hasNext());
-        slice.onComplete(result -> {
+        writeSlice().onComplete(result -> {
             stalls.recordProgress();
             if (result.failed() || !slices.hasNext()) done.handle(result);
-            else next();
+            // Unlike a queued task, a scheduled one runs only after the loop has polled its sockets.
+            else stalls.eventLoop().schedule(this::next, 0, TimeUnit.NANOSECONDS);
         });
     }
 
     private Future<Void> writeSlice() {
-        Buffer slice = slices.next();
         try {
+            Buffer slice = slices.next();
             return sink.write(slice, !slices.hasNext());
-        } catch (IllegalStateException closed) {
-            return Future.failedFuture(closed);
+        } catch (RuntimeException e) {
+            return Future.failedFuture(e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.attune.http.memory;
 
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.netty.channel.nio.AbstractNioChannel;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
@@ -64,6 +65,10 @@ public final class StalledClientMonitor {
     /** Records that the socket has taken some data. */
     public void recordProgress() {
         stalledSeconds.set(0);
+    }
+
+    EventLoop eventLoop() {
+        return channel.eventLoop();
     }
 
     private void check() {

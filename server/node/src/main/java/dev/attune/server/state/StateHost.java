@@ -17,7 +17,9 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
@@ -175,13 +177,27 @@ public final class StateHost implements StateMachine, AutoCloseable {
 
     /** Looks at the store while no batch is applied; {@code look} must be short and keep nothing of the store. */
     public <R> R inspect(Function<Store, R> look) {
-        lock.readLock().lock();
+        lockForReading();
         try {
             if (closed) throw new AttuneException(ErrorCode.UNAVAILABLE, "The node is stopping.");
             return look.apply(store);
         } finally {
             lock.readLock().unlock();
         }
+    }
+
+    /**
+     * New readers queue behind a writer, which may itself be waiting for a long read. A thread that serves small requests joins that read
+     * instead. It waits for a moment first, so that a stream of small reads cannot starve the writer.
+     */
+    private void lockForReading() {
+        Lock read = lock.readLock();
+        try {
+            if (NodeThreads.servesSmallRequests() && (read.tryLock(1, TimeUnit.MILLISECONDS) || read.tryLock())) return;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        read.lock();
     }
 
     /** Gives back some of the disk space of what was forgotten. */

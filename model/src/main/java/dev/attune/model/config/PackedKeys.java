@@ -74,6 +74,11 @@ public final class PackedKeys extends AbstractMap<String, String> {
         return keys instanceof PackedKeys ? keys : Collections.unmodifiableMap(new LinkedHashMap<>(keys));
     }
 
+    /** Returns the key and value at a position in document order. */
+    public Map.Entry<String, String> entryAt(int index) {
+        return Map.entry(slice(2 * index), slice(2 * index + 1));
+    }
+
     private int hash(String key) {
         long hash = seed;
         for (int i = 0; i < key.length(); i++) hash = Long.rotateLeft((hash ^ key.charAt(i)) * 0x9E3779B97F4A7C15L, 29);
@@ -109,7 +114,7 @@ public final class PackedKeys extends AbstractMap<String, String> {
 
     @Override
     public Set<Map.Entry<String, String>> entrySet() {
-        List<Map.Entry<String, String>> entries = view(i -> Map.entry(slice(2 * i), slice(2 * i + 1)));
+        List<Map.Entry<String, String>> entries = view(this::entryAt);
         return new AbstractSet<>() {
             @Override
             public Iterator<Map.Entry<String, String>> iterator() {

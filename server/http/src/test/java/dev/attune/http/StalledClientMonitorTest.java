@@ -1,11 +1,11 @@
 package dev.attune.http;
 
-import io.netty.buffer.ByteBuf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.SlicedWriter;
 import dev.attune.http.memory.StalledClientMonitor;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -106,8 +106,8 @@ final class StalledClientMonitorTest {
         @Override
         protected void doWrite(ChannelOutboundBuffer queue) {
             long taken = Math.min(freeBytes, ((ByteBuf) queue.current()).readableBytes());
-freeBytes -= taken;
-queue.removeBytes(taken);
+            freeBytes -= taken;
+            queue.removeBytes(taken);
             // From here on, Netty ignores ordinary flushes and waits for the selector.
             setOpWrite();
         }

@@ -104,7 +104,8 @@ final class FlagSet {
     }
 
     private static Flag parse(JsonNode definition, JsonNode fileMetadata, RuleLinker linker) {
-        JsonNode metadata = merge(fileMetadata, definition.path("metadata"));
+        JsonNode metadata =
+                definition.has("metadata") ? merge(fileMetadata, definition.path("metadata")) : fileMetadata;
         JsonNode targeting = definition.path("targeting");
         if (!targeting.isObject() || targeting.isEmpty()) return new Flag(definition, NullNode.instance, "", metadata);
         try {

@@ -22,7 +22,7 @@ public record EffectiveFiles(long revision, List<EffectiveFile> files) {
      */
     public record EffectiveFile(FileContent content, boolean gray, List<Value> keys) {
         public EffectiveFile {
-            keys = List.copyOf(keys);
+            keys = PackedValues.copyOf(keys, content.sha256());
         }
     }
 

@@ -82,8 +82,8 @@ final class RequestRunner {
                                 request.responseMemory().bytes())
                 || responses.holds(body)
                 || responses.maySend(body.length)) return new Counted(reply, responses.hold(body));
-        if (request.ageMillis() < LATE_MILLIS) throw responses.refusal();
-        return new Counted(reply, responses.holdLateResponse(body));
+        if (body.length > LargeWork.BYTES && request.ageMillis() < LATE_MILLIS) throw responses.refusal();
+        return new Counted(reply, responses.holdBeyondLimit(body));
     }
 
     /**

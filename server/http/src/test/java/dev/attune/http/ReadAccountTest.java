@@ -46,7 +46,9 @@ final class ReadAccountTest {
     @Test
     void duringABacklog_writesAndOlderReadsStillWait() {
         startBulkRequest();
+        open().awaitTurn();
         ReadAccount olderRead = new ReadAccount(memory, () -> true);
+        open().awaitTurn();
         CompletableFuture<Void> oldest = open().add(HUGE);
         await().during(Duration.ofMillis(1_100)).until(() -> !oldest.isDone());
 
@@ -77,7 +79,7 @@ final class ReadAccountTest {
 
     @Test
     void burst_isRefusedFromTheSeventeenthPlaceOn() {
-        startBulkRequest();
+        open().awaitTurn();
         var turns = Stream.generate(() -> open().awaitTurn()).limit(17).toList();
 
         await().until(turns.get(16)::isCompletedExceptionally);
@@ -106,6 +108,26 @@ final class ReadAccountTest {
         assertThat(turns.get(2)).isCompleted();
         accounts.get(2).close();
         assertThat(shared.bulk().used()).isZero();
+    }
+
+    @Test
+    void largeWrite_doesNotWaitForLargeReads() {
+        assertThat(new ReadAccount(memory, () -> true).add(HUGE)).isCompleted();
+        CompletableFuture<Void> nextRead = new ReadAccount(memory, () -> true).add(HUGE);
+
+        startBulkRequest().close();
+
+        assertThat(nextRead).isNotDone();
+    }
+
+    @Test
+    void runningBulkRequest_mayOverdrawAShareByHalf() {
+        long limit = memory.responses().limit();
+        memory.responses().reservation().resize(limit);
+
+        assertThat(require(open(), limit / 2)).isCompletedExceptionally();
+        assertThat(require(startBulkRequest(), limit / 2 + 1)).isCompletedExceptionally();
+        assertThat(require(startBulkRequest(), limit / 2)).isCompleted();
     }
 
     @Test
@@ -140,6 +162,11 @@ final class ReadAccountTest {
                 () -> CompletableFuture.supplyAsync(ReadAccount::current, LargeWork.executorFor(HUGE, Runnable::run)));
 
         assertThat(seen.join()).isSameAs(account);
+    }
+
+    private CompletableFuture<Void> require(ReadAccount account, long bytes) {
+        return account.run(() -> CompletableFuture.runAsync(
+                () -> memory.responses().reservation().require(bytes), Runnable::run));
     }
 
     private ReadAccount open() {

@@ -154,7 +154,7 @@ class RequestMemoryTest {
     void largeResponse_isRefusedWhileTheShareIsFullUnlessOthersSendTheSameArray() throws IOException {
         Reservation others = memory.responses().reserve(400_000);
         // On a slow machine, the request would count as late.
-        Runnable releaseLate = memory.responses().holdLateResponse(new byte[200_000]);
+        Runnable releaseLate = memory.responses().holdBeyondLimit(new byte[200_000]);
         assertThat(get("/large", "}")).startsWith("HTTP/1.1 429").contains("memory for responses");
 
         Runnable release = memory.responses().hold(content.unsafeArray());

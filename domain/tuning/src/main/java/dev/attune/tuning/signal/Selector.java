@@ -23,6 +23,7 @@ public record Selector(String metric, List<Matcher> matchers) {
     private static final int COMPILE_COST_MAX = 200_000;
     private static final int MATCHERS_MAX = 16;
     private static final int COMPARISON_COST = 10;
+    private static final LabelPattern NO_PATTERN = new LabelPattern("");
 
     public Selector {
         matchers = List.copyOf(matchers);
@@ -195,7 +196,7 @@ public record Selector(String metric, List<Matcher> matchers) {
                         "pattern: too many repetitions (expected: at most " + PATTERN_SIZE_MAX
                                 + " elements after expansion)");
             try {
-                return new Matcher(label, operator, value, new LabelPattern(pattern ? value : ""));
+                return new Matcher(label, operator, value, pattern ? new LabelPattern(value) : NO_PATTERN);
             } catch (PatternSyntaxException e) {
                 throw new SyntaxException(valueAt, "pattern: " + e.getDescription());
             }

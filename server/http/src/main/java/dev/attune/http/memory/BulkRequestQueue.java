@@ -61,7 +61,7 @@ final class BulkRequestQueue {
     }
 
     private long runningMax() {
-        return Math.max(1, share.limit() / TURN_BYTES);
+        return Math.max(1, (share.limit() - share.used() + held.bytes()) / TURN_BYTES);
     }
 
     private void setRunning(int count) {

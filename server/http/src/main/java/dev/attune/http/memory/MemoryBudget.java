@@ -46,6 +46,7 @@ public final class MemoryBudget {
     private final MemoryShare bulk;
     private final MemoryShare settings;
     private final BulkRequestQueue bulkRequests;
+    private final BulkRequestQueue bulkWrites;
 
     /** @param total returns the size of the budget, which may change */
     public MemoryBudget(LongSupplier total) {
@@ -91,6 +92,7 @@ public final class MemoryBudget {
                 .flatMap(List::stream)
                 .toList();
         bulkRequests = new BulkRequestQueue(bulk);
+        bulkWrites = new BulkRequestQueue(bulk);
     }
 
     /** Returns the budget of this JVM's heap, which shrinks as the key index grows. */
@@ -222,9 +224,14 @@ public final class MemoryBudget {
         return bulkRequests;
     }
 
+    /** Writes have their own queue, so that a rollback does not wait for searches and timelines. */
+    BulkRequestQueue bulkWrites() {
+        return bulkWrites;
+    }
+
     /** Returns how many requests are waiting for their turn to read much stored data. */
     public int countWaitingBulkRequests() {
-        return bulkRequests.countWaiting();
+        return bulkRequests.countWaiting() + bulkWrites.countWaiting();
     }
 
     /** Returns the largest result of one read. */

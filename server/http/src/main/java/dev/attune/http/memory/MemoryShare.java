@@ -32,6 +32,7 @@ public final class MemoryShare {
     private final boolean longLived;
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong late = new AtomicLong();
+    private final AtomicLong modest = new AtomicLong();
     private final Map<Runnable, Long> waiters = new LinkedHashMap<>();
     // Large arrays that several responses send, with the number of those responses.
     private final IdentityHashMap<byte[], Integer> arrays = new IdentityHashMap<>();
@@ -165,15 +166,16 @@ public final class MemoryShare {
     }
 
     /**
-     * Holds the response to a request that has waited, although the share has filled up meanwhile. Such responses have an allowance of their
-     * own, a quarter of the limit, which clients that read promptly hardly use. Beyond it, this throws {@link #refusal}.
+     * Holds a response although the share is full: a large one whose request has waited, or a modest one such as the metrics. Each kind has an
+     * allowance of its own, a quarter of the limit, which clients that read promptly hardly use. Beyond it, this throws {@link #refusal}.
      */
-    public synchronized Runnable holdLateResponse(byte[] array) {
-        if (late.get() > limit() / OVERDRAFT_DIVISOR) throw refusal();
-        late.addAndGet(array.length);
+    public synchronized Runnable holdBeyondLimit(byte[] array) {
+        AtomicLong allowance = array.length > LargeWork.BYTES ? late : modest;
+        if (allowance.get() > limit() / OVERDRAFT_DIVISOR) throw refusal();
+        allowance.addAndGet(array.length);
         Runnable release = hold(array);
         return () -> {
-            late.addAndGet(-array.length);
+            allowance.addAndGet(-array.length);
             release.run();
         };
     }

@@ -28,15 +28,17 @@ public final class ReadAccount {
     private final Reservation held;
     private final long startNanos = System.nanoTime();
     private volatile boolean closed;
-    // Guarded by this.
+    // Modified only while this is locked.
     private long bytes;
     private boolean abandoned;
-    private @Nullable CompletableFuture<Void> turn;
+    private BulkRequestQueue queue;
+    private volatile @Nullable CompletableFuture<Void> turn;
 
     /** @param readOnly returns whether the request changes nothing. Other requests always wait, because they may have written already. */
     public ReadAccount(MemoryBudget memory, BooleanSupplier readOnly) {
         this.memory = memory;
         this.readOnly = readOnly;
+        this.queue = memory.bulkRequests();
         this.held = memory.reads().reservation();
     }
 
@@ -44,6 +46,13 @@ public final class ReadAccount {
     public static @Nullable ReadAccount current() {
         ReadAccount account = CURRENT.get();
         return account == null || account.closed ? null : account;
+    }
+
+    /** Returns whether this thread is working for a bulk request that has its turn. */
+    static boolean hasTurn() {
+        ReadAccount account = current();
+        CompletableFuture<Void> taken = account == null ? null : account.turn;
+        return taken != null && taken.isDone() && !taken.isCompletedExceptionally();
     }
 
     /** Starts a request, and counts its reads until it completes. Fails only through its result. */
@@ -110,16 +119,20 @@ public final class ReadAccount {
         if (abandoned && readOnly.getAsBoolean()) return CompletableFuture.failedFuture(createDisconnectError());
         bytes += readBytes;
         if (turn == null && tryReserve()) return CompletableFuture.completedFuture(null);
-        return enterQueue(readOnly.getAsBoolean() && System.nanoTime() - startNanos < REFUSAL_NANOS);
+        if (!readOnly.getAsBoolean()) return enterQueue(memory.bulkWrites(), false);
+        return enterQueue(memory.bulkRequests(), System.nanoTime() - startNanos < REFUSAL_NANOS);
     }
 
     /** Makes this a bulk request before it has done anything. Completes when it is its turn, or fails with {@code OVERLOADED}. */
     public CompletableFuture<Void> awaitTurn() {
-        return enterQueue(true);
+        return enterQueue(memory.bulkRequests(), true);
     }
 
-    private synchronized CompletableFuture<Void> enterQueue(boolean refusable) {
-        if (turn == null) turn = memory.bulkRequests().enter(refusable);
+    private synchronized CompletableFuture<Void> enterQueue(BulkRequestQueue wanted, boolean refusable) {
+        if (turn == null) {
+            queue = wanted;
+            turn = wanted.enter(refusable);
+        }
         if (abandoned) turn.completeExceptionally(createDisconnectError());
         return turn;
     }
@@ -146,13 +159,15 @@ public final class ReadAccount {
 
     private void release() {
         CompletableFuture<Void> taken;
+        BulkRequestQueue entered;
         synchronized (this) {
             taken = turn;
+            entered = queue;
             turn = null;
             bytes = 0;
             held.resize(0);
         }
-        if (taken != null) memory.bulkRequests().leave(taken);
+        if (taken != null) entered.leave(taken);
     }
 
     private boolean tryReserve() {

@@ -23,9 +23,14 @@ public final class Reservation implements AutoCloseable {
         return Math.max(0, bytes.get());
     }
 
-    /** Changes the size, or fails with {@code OVERLOADED} if the share has no room. */
+    /**
+     * Changes the size, or fails with {@code OVERLOADED} if the share has no room. A running bulk request may overdraw the share by half,
+     * which its turn covers. Otherwise the requests that wait behind it could cause its refusal after a long wait.
+     */
     public void require(long to) {
-        if (!tryResize(to)) throw share.refusal();
+        if (tryResize(to)) return;
+        if (!ReadAccount.hasTurn() || share.used() - bytes() + to > limit() + limit() / 2) throw share.refusal();
+        resize(to);
     }
 
     /** Changes the size if the share has room, and returns whether it had. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,7 +48,7 @@ final class CountedReadsTest extends SharedNodeFixture {
         MemoryBudget memory = node.memory();
         String[] parts = request.split(" ", 2);
         var response = new FutureTask<>(() -> call(parts[0], "/api/v1" + parts[1], ""));
-        List<ReadAccount> others = takeAllTurns(memory);
+        List<ReadAccount> others = takeAllTurns(memory, parts[0].equals("GET"));
         try (Reservation full = memory.reads().reservation()) {
             full.resize(2 * full.limit());
             new Thread(response).start();
@@ -64,11 +66,41 @@ final class CountedReadsTest extends SharedNodeFixture {
         assertThat(memory.reads().used()).isZero();
     }
 
-    private static List<ReadAccount> takeAllTurns(MemoryBudget memory) {
+    @Test
+    void modestResponse_isSentWhileLargeOnesFillTheirShare() throws Exception {
+        try (Reservation full = node.memory().responses().reservation()) {
+            full.resize(2 * full.limit());
+
+            assertThat(call("GET", "/api/v1/tune/kill-switch", "").body()).hasSizeGreaterThan(MemoryShare.SMALL_BYTES);
+            assertThat(call("GET", "/metrics", "").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void search_findsAFileThatIsDeletedWhileItWaits() throws Exception {
+        String files = "/api/v1/envs/f/apps/a/files/";
+        callOk("PUT", files + "1.txt", "x".repeat(200_000));
+        callOk("PUT", files + "2.txt", "needle");
+        MemoryBudget memory = node.memory();
+        var search = new FutureTask<>(() -> call("GET", "/api/v1/search?env=f&q=needle", ""));
+        List<ReadAccount> others = takeAllTurns(memory, true);
+        try (Reservation full = memory.reads().reservation()) {
+            full.resize(2 * full.limit());
+            new Thread(search).start();
+            await().until(() -> memory.countWaitingBulkRequests() == 1);
+            callOk("DELETE", files + "2.txt", "");
+        } finally {
+            others.forEach(ReadAccount::close);
+        }
+
+        assertThat(search.get().body()).contains("needle");
+    }
+
+    private static List<ReadAccount> takeAllTurns(MemoryBudget memory, boolean readOnly) {
         List<ReadAccount> accounts = new ArrayList<>();
         while (true) {
-            ReadAccount next = new ReadAccount(memory, () -> false);
-            if (!next.awaitTurn().isDone()) {
+            ReadAccount next = new ReadAccount(memory, () -> readOnly);
+            if (!next.add(Integer.MAX_VALUE).isDone()) {
                 next.abandon();
                 next.close();
                 return accounts;

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReleaseGate {
     private final FileWrites writes;
+    private final RolloutIndexCache rollouts = new RolloutIndexCache();
 
     ReleaseGate(FileWrites writes) {
         this.writes = writes;
@@ -150,7 +151,7 @@ final class ReleaseGate {
                 ? undo
                 : new ReleaseOutcomes(snapshot.file(), pointer)
                         .add(stored)
-                        .resolve(writes.keyspaceClient(), ReadLevel.atLeast(snapshot.revision()))
+                        .resolve(writes.keyspaceClient(), ReadLevel.atLeast(snapshot.revision()), rollouts)
                         .thenApply(outcomes ->
                                 Objects.requireNonNull(outcomes.get(number)).wasCurrent()));
     }

@@ -56,11 +56,7 @@ public final class ReleaseOutcomes {
     }
 
     /** Reads the remaining evidence and completes with the outcomes by release number. */
-    public CompletableFuture<Map<Long, ReleaseOutcome>> resolve(KeyspaceClient reads, ReadLevel level) {
-        return resolve(reads, level, new RolloutIndexCache());
-    }
-
-    CompletableFuture<Map<Long, ReleaseOutcome>> resolve(
+    public CompletableFuture<Map<Long, ReleaseOutcome>> resolve(
             KeyspaceClient reads, ReadLevel level, RolloutIndexCache index) {
         if (releases.isEmpty()) return CompletableFuture.completedFuture(Map.of());
         List<Entry> wanted = List.copyOf(releases.values());

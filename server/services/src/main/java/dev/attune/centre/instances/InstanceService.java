@@ -121,8 +121,11 @@ public final class InstanceService {
                             .thenCompose(listing -> {
                                 CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
                                 for (FileListing.Entry each : listing.files())
-                                    chain = chain.thenCompose(
-                                                    done -> files.read(caller, each.file(), ReadLevel.LINEARIZABLE))
+                                    chain = chain.thenCompose(done -> files.read(
+                                                    caller,
+                                                    each.file(),
+                                                    each.pointer().stable(),
+                                                    ReadLevel.LINEARIZABLE))
                                             .thenAccept(view -> {
                                                 for (String key : view.keys(
                                                                 each.file().file())

@@ -4,6 +4,7 @@ import dev.attune.api.files.PurgeResponse;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.files.ReleaseOutcome;
 import dev.attune.centre.files.ReleaseOutcomes;
+import dev.attune.centre.files.RolloutIndexCache;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.change.Change;
@@ -30,6 +31,7 @@ final class ReleasePurge {
 
     private final KeyspaceClient reads;
     private final Audit audit;
+    private final RolloutIndexCache rollouts = new RolloutIndexCache();
 
     ReleasePurge(KeyspaceClient reads, Audit audit) {
         this.reads = reads;
@@ -80,7 +82,7 @@ final class ReleasePurge {
     private CompletableFuture<Void> requireNotQueued(Coordinate file, Pointer pointer, StoredRelease stored) {
         return new ReleaseOutcomes(file, pointer)
                 .add(stored)
-                .resolve(reads, ReadLevel.LINEARIZABLE)
+                .resolve(reads, ReadLevel.LINEARIZABLE, rollouts)
                 .thenAccept(outcomes -> {
                     if (outcomes.values().stream().anyMatch(each -> each.state() == ReleaseOutcome.State.PENDING))
                         throw new AttuneException(

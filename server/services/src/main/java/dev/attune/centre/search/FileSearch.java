@@ -92,10 +92,11 @@ public final class FileSearch {
                 boolean fits = wish.tag.map(settings.tags()::contains).orElse(true)
                         && wish.owner.map(settings.owner()::equals).orElse(true);
                 if (!fits) return CompletableFuture.completedFuture(true);
-                return files.read(caller, file, ReadLevel.STALE).thenApply(view -> {
-                    look(file, view.format(), view.release().text(), settings);
-                    return !isFull();
-                });
+                return files.read(caller, file, entry.pointer().stable(), ReadLevel.STALE)
+                        .thenApply(view -> {
+                            look(file, view.format(), view.release().text(), settings);
+                            return !isFull();
+                        });
             });
         }
 

@@ -25,6 +25,7 @@ import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -36,20 +37,26 @@ import org.junit.jupiter.api.Timeout;
 /** Work that takes far more memory than it reads waits for a bulk turn, and never blocks the request that has the turn. */
 @Timeout(60)
 final class ReservedWorkTest {
+    private static final Draft DRAFT = new Draft("ada", "", 0, Draft.ANY_BASE);
+
     private final StoreKeyspace store = new StoreKeyspace();
     // One bulk request at a time, and 3 MB for any other request.
     private final MemoryBudget memory = new MemoryBudget(() -> 100_000_000);
     private final ReadAccount running = open();
+    private final AtomicInteger rolloutReads = new AtomicInteger();
     private final Keyspace keyspace = (Keyspace) Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {Keyspace.class},
-            (proxy, method, arguments) ->
-                    ReadAccount.propagate((CompletableFuture<?>) method.invoke(store, arguments)));
-    private final FileBatch batch = new FileBatch(new FileWrites(keyspace, Clock.systemUTC()));
+            getClass().getClassLoader(), new Class<?>[] {Keyspace.class}, (proxy, method, arguments) -> {
+                if (arguments[0] instanceof Operation.Range read
+                        && read.view() == Operation.View.FULL
+                        && read.range().contains(RolloutKeys.record("prod", 1))) rolloutReads.incrementAndGet();
+                return ReadAccount.propagate((CompletableFuture<?>) method.invoke(store, arguments));
+            });
+    private final FileWrites writes = new FileWrites(keyspace, Clock.systemUTC());
+    private final FileBatch batch = new FileBatch(writes);
 
     @BeforeEach
     void takeTheOnlyTurn() {
-        assertThat(running.awaitTurn()).isCompleted();
+        assertThat(running.add(50_000_000)).isCompleted();
     }
 
     @AfterEach
@@ -98,6 +105,20 @@ final class ReservedWorkTest {
                 .hasSize(1);
     }
 
+    @Test
+    void rollbackOfSeveralFiles_scansTheRolloutsOnce() {
+        storeLargeRollout();
+        for (int i = 0; i < 6; i++)
+            writes.publish(locate(i % 3), Bytes.utf8("a=" + i), null, DRAFT).join();
+        List<FileBatch.Item> items = IntStream.range(0, 3)
+                .<FileBatch.Item>mapToObj(i -> new FileBatch.Item.Return(locate(i), 2, 1))
+                .toList();
+
+        batch.planDirect(items, DRAFT).join();
+
+        assertThat(rolloutReads).hasValue(1);
+    }
+
     private <T> T runAfterWaiting(Supplier<CompletableFuture<T>> work) {
         CompletableFuture<T> waiting = open().run(work);
         await().until(() -> waiting.isDone() || memory.countWaitingBulkRequests() == 1);
@@ -114,7 +135,7 @@ final class ReservedWorkTest {
         List<FileBatch.Item> items = IntStream.range(0, files)
                 .<FileBatch.Item>mapToObj(i -> new FileBatch.Item.Put(locate(i), Bytes.utf8(content.apply(i)), 0))
                 .toList();
-        return batch.plan(items, new Draft("ada", "", 0, Draft.ANY_BASE));
+        return batch.plan(items, DRAFT);
     }
 
     private void storeLargeRollout() {

@@ -15,6 +15,7 @@ import dev.attune.autopilot.tuning.state.TuningSnapshot;
 import dev.attune.centre.files.ReleaseOutcome;
 import dev.attune.centre.files.ReleaseOutcome.Deletion;
 import dev.attune.centre.files.ReleaseOutcomes;
+import dev.attune.centre.files.RolloutIndexCache;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.InstanceReader;
@@ -70,6 +71,7 @@ public final class PolicyQueryService {
     private final KeyspaceClient reads;
     private final InstanceReader instances;
     private final PolicyCache shelf;
+    private final RolloutIndexCache rollouts = new RolloutIndexCache();
 
     public PolicyQueryService(KeyspaceClient reads, InstanceReader instances, PolicyCache shelf) {
         this.instances = instances;
@@ -293,7 +295,7 @@ public final class PolicyQueryService {
                         outcomes.add(stored);
                         read.put(stored.release().number(), summarize(file, key, stored.release(), length));
                     })
-                    .thenCompose(done -> outcomes.resolve(reads, ReadLevel.STALE))
+                    .thenCompose(done -> outcomes.resolve(reads, ReadLevel.STALE, rollouts))
                     .thenApply(resolved -> read.entrySet().stream()
                             .flatMap(each -> each.getValue().apply(Objects.requireNonNull(resolved.get(each.getKey()))))
                             .sorted(Comparator.comparingLong(Released::timeMillis))

@@ -51,7 +51,7 @@ public record FileSettings(
             @Nullable List<String> environmentKeys) {
         this.shared = shared;
         this.owner = owner == null ? "" : owner;
-        this.tags = tags == null ? List.of() : List.copyOf(tags);
+        this.tags = tags == null ? List.of() : PackedStrings.copyOf(tags);
         this.schema = schema == null ? "" : schema;
         if (this.owner.length() > TEXT_MAX
                 || this.tags.stream().anyMatch(tag -> tag.isEmpty() || tag.length() > TEXT_MAX))
@@ -72,7 +72,7 @@ public record FileSettings(
                                 .anyMatch(key -> key == null || key.isEmpty() || key.length() > TEXT_MAX)))
             throw new IllegalArgumentException("environmentKeys: too many, empty or too long (expected: <= "
                     + ENVIRONMENT_KEYS_MAX + " of 1.." + TEXT_MAX + " characters)");
-        this.environmentKeys = environmentKeys == null ? List.of() : List.copyOf(environmentKeys);
+        this.environmentKeys = environmentKeys == null ? List.of() : PackedStrings.copyOf(environmentKeys);
     }
 
     /** Returns the format of the next release of a file with these settings. */

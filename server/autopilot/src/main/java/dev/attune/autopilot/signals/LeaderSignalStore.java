@@ -39,11 +39,13 @@ public final class LeaderSignalStore {
 
     // At that limit, an application that was silent for this long and that nobody asks for gives up its place.
     private static final long SILENT_MILLIS = 600_000;
+    private static final int QUERIES_DIVISOR = 4;
 
     private final Roster roster;
     private final LongSupplier nanoTime;
     private final MemoryShare memory;
     private final Reservation held;
+    private final RecentQueries queries = new RecentQueries();
     private final AtomicLong bytes = new AtomicLong();
     private volatile long lastStepMillis;
     private final Steps steps;
@@ -78,6 +80,7 @@ public final class LeaderSignalStore {
     /** This node leads no more. */
     void end() {
         since.set(Long.MAX_VALUE);
+        queries.expire(Long.MAX_VALUE);
         applications.clear();
         compared.clear();
         measure();
@@ -107,9 +110,14 @@ public final class LeaderSignalStore {
         want(scope, owner, selectors, plausible, Long.MAX_VALUE);
     }
 
-    /** The same until a moment. */
+    /** The same until a moment, or until newer queries need the memory. */
     public void want(SignalScope scope, String owner, List<Selector> selectors, long untilMillis) {
         want(scope, owner, selectors, List.of(), untilMillis);
+        var query = new RecentQueries.Query(scope, owner);
+        for (var displaced : queries.add(query, selectors, untilMillis, memory.limit() / QUERIES_DIVISOR)) {
+            application(displaced.scope()).want(displaced.owner(), List.of(), List.of(), 0);
+            memory.countRefusal();
+        }
     }
 
     private void want(
@@ -224,7 +232,8 @@ public final class LeaderSignalStore {
     }
 
     private long measure() {
-        long total = applications.values().stream().mapToLong(AppSignals::bytes).sum();
+        long total = queries.bytes()
+                + applications.values().stream().mapToLong(AppSignals::bytes).sum();
         bytes.set(total);
         held.resize(total);
         return total;
@@ -253,6 +262,7 @@ public final class LeaderSignalStore {
     void step(long nowMillis) {
         List<AppSignals> all = new ArrayList<>(applications.values());
         lastStepMillis = nowMillis;
+        queries.expire(nowMillis);
         all.forEach(each -> each.step(nowMillis));
         long excess = measure() - memory.limit();
         if (excess <= 0) return;

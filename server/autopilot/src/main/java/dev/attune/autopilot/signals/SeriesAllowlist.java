@@ -56,7 +56,8 @@ final class SeriesAllowlist {
     /** Replaces what an owner asks for; nothing at all ends its interest. */
     void set(String owner, List<Selector> selectors, List<Plausible> plausible, long untilMillis) {
         if (selectors.isEmpty() && plausible.isEmpty()) byOwner.remove(owner);
-        else if (byOwner.size() < OWNERS_MAX || byOwner.containsKey(owner))
+        // Queries must not keep a policy or a guard from getting its metrics.
+        else if (untilMillis == Long.MAX_VALUE || byOwner.size() < OWNERS_MAX || byOwner.containsKey(owner))
             byOwner.put(owner, new Interest(List.copyOf(selectors), List.copyOf(plausible), untilMillis));
     }
 

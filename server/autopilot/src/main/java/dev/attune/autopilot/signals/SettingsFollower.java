@@ -1,14 +1,20 @@
 package dev.attune.autopilot.signals;
 
 import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.Json;
 import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.tuning.signal.Selector;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -28,6 +34,7 @@ final class SettingsFollower {
     // Used by one read at a time.
     private Map<SignalScope, ParsedSettings> parsed = Map.of();
     private boolean failing;
+    private Set<Bytes> skipped = Set.of();
     private volatile Map<SignalScope, SignalSettings> settings = Map.of();
 
     private record ParsedSettings(long revision, SignalSettings settings, List<Selector> selectors) {}
@@ -63,7 +70,7 @@ final class SettingsFollower {
         Map<SignalScope, SignalSettings> now = new TreeMap<>();
         Map<SignalScope, ParsedSettings> previous = parsed;
         parsed = new TreeMap<>();
-        for (KeyValue each : found) {
+        for (KeyValue each : selectWithinLimit(found)) {
             try {
                 SignalScope scope = SignalSettings.scopeOf(each.key());
                 ParsedSettings known = previous.get(scope);
@@ -79,6 +86,32 @@ final class SettingsFollower {
         });
         parsed.forEach((scope, each) -> signals.want(scope, OWNER, each.selectors(), List.of()));
         settings = now;
+    }
+
+    /** The oldest settings take precedence. An earlier version or a node with a larger heap may have stored too many. */
+    private List<KeyValue> selectWithinLimit(List<KeyValue> found) {
+        long limit = ListLimit.loadableMetricSettingsBytes();
+        long remaining = limit;
+        List<KeyValue> selected = new ArrayList<>();
+        Set<Bytes> logged = skipped;
+        skipped = new HashSet<>();
+        for (KeyValue each : found.stream()
+                .sorted(Comparator.comparingLong(KeyValue::createRevision))
+                .toList()) {
+            long bytes = (long) each.key().size() + each.value().size();
+            if (bytes <= remaining) {
+                remaining -= bytes;
+                selected.add(each);
+                continue;
+            }
+            skipped.add(each.key());
+            if (!logged.contains(each.key()))
+                LOG.warn(
+                        "event=signal-settings-skipped application={} limitBytes={}",
+                        SignalSettings.scopeOf(each.key()),
+                        limit);
+        }
+        return selected;
     }
 
     private static ParsedSettings parse(KeyValue stored) {

@@ -2,14 +2,22 @@ package dev.attune.autopilot.signals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ListLimit;
+import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
+import dev.attune.store.Command;
 import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.signal.Quality;
 import dev.attune.tuning.signal.SampleOutcome;
+import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.Steps;
 import java.time.Duration;
@@ -45,6 +53,51 @@ class SignalMemoryTest {
         assertThat(send("orders", "process_cpu_usage", 10, Measurement.Gauge.of(1), NOW)
                         .refused())
                 .isZero();
+    }
+
+    @Test
+    void queries_areCounted_andDisplaceOlderQueriesButNoPolicy() {
+        SignalScope scope = new SignalScope("prod", "orders");
+        store.want(scope, "policy", List.of(Selector.of("policy_metric")), List.of());
+        for (int i = 0; i < 200; i++)
+            store.want(scope, "tile/" + i, List.of(Selector.parse("m" + i + "{" + "a='1',".repeat(16) + "}")), NOW + 1);
+        store.step(NOW);
+
+        assertThat(store.application(scope).listStoredMetrics())
+                .contains("policy_metric", "m199")
+                .doesNotContain("m0");
+        assertThat(share.used()).isBetween(LIMIT / 5, LIMIT / 3);
+        store.step(NOW + 2);
+        assertThat(share.used()).isLessThan(LIMIT / 10);
+    }
+
+    @Test
+    void guard_getsItsMetricsAfterAThousandQueries() {
+        SeriesAllowlist allowlist = new SeriesAllowlist();
+        for (int i = 0; i < 1_000; i++) allowlist.set("tile/" + i, List.of(Selector.of("m")), List.of(), NOW);
+
+        allowlist.set("guard", List.of(Selector.of("errors")), List.of(), Long.MAX_VALUE);
+
+        assertThat(allowlist.selectors()).contains(Selector.of("errors"));
+    }
+
+    @Test
+    void storedSettingsAboveTheLimit_areSkippedNewestFirst() {
+        try (StoreKeyspace keyspace = new StoreKeyspace()) {
+            Bytes third = Bytes.utf8("{}" + " ".repeat((int) ListLimit.loadableMetricSettingsBytes() / 3));
+            for (String name : List.of("c", "b", "a"))
+                keyspace.write(new Command.Mutate(
+                                null, Operation.Put.of(SignalSettings.key(new SignalScope("prod", name)), third)))
+                        .join();
+            SettingsFollower follower = new SettingsFollower(new KeyspaceClient(keyspace), store, Runnable::run);
+
+            follower.look();
+
+            await().until(() -> !follower.settings().isEmpty());
+            assertThat(follower.settings().keySet())
+                    .extracting(SignalScope::application)
+                    .containsExactly("b", "c");
+        }
     }
 
     @Test

@@ -127,11 +127,15 @@ final class Drafts {
             return of(caller, file).thenCompose(now -> {
                 if (!now.equals(read)) return update(caller, file, now, attempt + 1, step);
                 if (now.version.change() == null) throw known;
-                throw new AttuneException(
-                        ErrorCode.CONFLICT,
-                        known.getMessage() + ". Your unreleased edits are in change " + now.version.id() + " of "
-                                + file.environment()
-                                + ". Discard it with attune change reject, and repeat the edits.");
+                return released(caller, file).thenCompose(current -> {
+                    // Other requests can change the draft and restore it, so an equal draft need not be outdated.
+                    if (current.base == now.base) return update(caller, file, now, attempt + 1, step);
+                    throw new AttuneException(
+                            ErrorCode.CONFLICT,
+                            known.getMessage() + ". Your unreleased edits are in change " + now.version.id() + " of "
+                                    + file.environment()
+                                    + ". Discard it with attune change reject, and repeat the edits.");
+                });
             });
         });
     }

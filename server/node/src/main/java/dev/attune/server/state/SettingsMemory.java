@@ -3,6 +3,7 @@ package dev.attune.server.state;
 import dev.attune.autopilot.signals.SignalSettings;
 import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.notify.delivery.NotificationKeys;
 import dev.attune.centre.policies.PolicySizeLimit;
 import dev.attune.http.memory.Reservation;
@@ -21,10 +22,10 @@ import org.slf4j.LoggerFactory;
 public final class SettingsMemory {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsMemory.class);
     private static final int INTERVAL_SECONDS = 2;
-    // A list is held twice: as it is stored, and decoded.
-    private static final int LIST_WEIGHT = 2;
-    private static final List<KeyRange> LISTS =
-            List.of(TuneKeys.all(), SignalSettings.all(), NotificationKeys.CHANNELS);
+    // A list is held as it is stored, and decoded.
+    private static final int LIST_WEIGHT = 3;
+    private static final int SELECTOR_WEIGHT = 32;
+    private static final List<KeyRange> LISTS = List.of(TuneKeys.all(), NotificationKeys.CHANNELS);
 
     private final KeyspaceClient reads;
     private final StateHost host;
@@ -47,12 +48,19 @@ public final class SettingsMemory {
         long revision = host.revision();
         if (revision == measuredRevision || !measuring.compareAndSet(false, true)) return;
         reads.measure(LISTS)
-                .thenCompose(lists -> PolicySizeLimit.estimateCompiledBytes(reads)
-                        .thenAccept(policies -> held.resize(lists * LIST_WEIGHT + policies)))
+                .thenCombine(reads.measure(List.of(SignalSettings.all())), SettingsMemory::estimateBytes)
+                .thenCompose(bytes -> PolicySizeLimit.estimateCompiledBytes(reads)
+                        .thenAccept(policies -> held.resize(bytes + policies)))
                 .whenComplete((done, failure) -> {
                     if (failure == null) measuredRevision = revision;
                     else LOG.debug("event=settings-not-measured", failure);
                     measuring.set(false);
                 });
+    }
+
+    private static long estimateBytes(long listBytes, long metricBytes) {
+        return listBytes * LIST_WEIGHT
+                + metricBytes
+                + Math.min(metricBytes, ListLimit.loadableMetricSettingsBytes()) * SELECTOR_WEIGHT;
     }
 }

@@ -66,7 +66,7 @@ final class StoredListLimitTest extends SharedNodeFixture {
                 arguments(
                         "metric settings",
                         "PUT /envs/e/apps/a#/signals/settings",
-                        "{'keep': [" + join(30, "'m#" + TEXT + "'") + "]}",
+                        "{'keep': [" + join(3, "'m#" + TEXT + "'") + "]}",
                         ""),
                 arguments("environment descriptions", "PUT /envs/d#", description, "/envs"),
                 arguments("application descriptions", "PUT /envs/e/apps/d#", description, "/envs/e/apps"),

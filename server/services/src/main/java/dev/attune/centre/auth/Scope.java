@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.access.Grant;
 import dev.attune.access.KeyGrant;
 import dev.attune.config.record.Records;
+import dev.attune.config.settings.PackedStrings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
@@ -38,7 +39,7 @@ public record Scope(
     public Scope(@Nullable List<Grant> grants, @Nullable List<String> groups, @Nullable List<KeyGrant> keys) {
         this.keys = keys == null ? List.of() : List.copyOf(keys);
         this.grants = grants == null ? List.of() : List.copyOf(grants);
-        this.groups = groups == null ? List.of() : List.copyOf(groups);
+        this.groups = groups == null ? List.of() : PackedStrings.copyOf(groups);
         this.groups.forEach(each -> Names.require("group", each));
         if (this.grants.size() + this.keys.size() > GRANTS_MAX || this.groups.size() > GROUPS_MAX)
             throw new IllegalArgumentException("grants, groups: too many (expected: <= 64 and <= 32)");

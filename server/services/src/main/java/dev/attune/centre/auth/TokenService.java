@@ -1,6 +1,8 @@
 package dev.attune.centre.auth;
 
 import dev.attune.access.FilePermissions;
+import dev.attune.access.Grant;
+import dev.attune.access.KeyGrant;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
@@ -55,6 +57,8 @@ public final class TokenService implements Authorizer {
     private final SecureRandom random = new SecureRandom();
     private final Audit audit;
     private final GroupService groups;
+    private final GrantInterner<Grant> fileGrants = new GrantInterner<>();
+    private final GrantInterner<KeyGrant> keyGrants = new GrantInterner<>();
     private final TokenRateLimiter limiter;
 
     /** Creates a service without a rate limit. */
@@ -302,10 +306,12 @@ public final class TokenService implements Authorizer {
                         Optional.of(record.role()),
                         record.id(),
                         record.expiresMillis(),
-                        rights.files().with(FilePermissions.of(record.role()).grants()),
+                        new FilePermissions(fileGrants.intern(rights.files()
+                                .with(FilePermissions.of(record.role()).grants())
+                                .grants())),
                         record.scope().groups(),
                         revision,
-                        rights.keys()));
+                        keyGrants.intern(rights.keys())));
     }
 
     private static CompletableFuture<Principal> unknown() {

@@ -25,6 +25,8 @@ public final class ListLimit {
     private static final int WRITABLE_PERCENT = 75;
     // Pins must not keep an operator from stopping a policy.
     private static final int EMERGENCY_PERCENT = 90;
+    // Parsed selectors take about 30 times their stored size.
+    private static final int METRIC_PERCENT = 9;
 
     private static final List<Kind> KINDS = List.of(
             new Kind("tokens", "token/", 1, WRITABLE_PERCENT),
@@ -32,7 +34,7 @@ public final class ListLimit {
             new Kind("notification channels", "notify/channel/", 2, WRITABLE_PERCENT),
             new Kind("file settings", "settings/file/", 3, WRITABLE_PERCENT),
             new Kind("environment settings", "settings/env/", 2, WRITABLE_PERCENT),
-            new Kind("metric settings", "signals/", 1, WRITABLE_PERCENT),
+            new Kind("metric settings", "signals/", 1, METRIC_PERCENT),
             new Kind("environment descriptions", "catalog/env/", 2, WRITABLE_PERCENT),
             new Kind("application descriptions", "catalog/app/", 3, WRITABLE_PERCENT),
             new Kind("paths of managed files", "apply/file/", 3, WRITABLE_PERCENT),
@@ -63,6 +65,11 @@ public final class ListLimit {
     public static long readableBytes() {
         long heap = ParseMeter.heapBytes();
         return Math.max(Math.min(SMALL_HEAP_BYTES, heap / 4), heap / HEAP_DIVISOR);
+    }
+
+    /** Returns the stored size of the metric settings that this node parses. */
+    public static long loadableMetricSettingsBytes() {
+        return readableBytes() * METRIC_PERCENT / WRITABLE_PERCENT;
     }
 
     /** Returns the error for a list above {@link #readableBytes}. */

@@ -107,6 +107,8 @@ public final class FileSearch {
                 return CompletableFuture.completedFuture(here.getOrDefault(file.file(), FileSettings.NONE));
             return settings.files(caller, file.environment(), file.application(), ReadLevel.STALE)
                     .thenApply(found -> {
+                        // The walk never returns to an application.
+                        known.clear();
                         known.put(place, found);
                         return found.getOrDefault(file.file(), FileSettings.NONE);
                     });

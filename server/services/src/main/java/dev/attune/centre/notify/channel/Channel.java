@@ -2,6 +2,7 @@ package dev.attune.centre.notify.channel;
 
 import dev.attune.centre.notify.event.Notification;
 import dev.attune.centre.secrets.Secrets;
+import dev.attune.config.settings.PackedStrings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import java.net.URI;
@@ -34,8 +35,8 @@ public record Channel(
     public Channel {
         Names.require("environment", environment);
         Names.require("channel", name);
-        events = List.copyOf(events);
-        applications = List.copyOf(applications);
+        events = PackedStrings.copyOf(events);
+        applications = PackedStrings.copyOf(applications);
     }
 
     /** Returns whether the channel subscribes to the notification. */

@@ -11,6 +11,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.impl.ConnectionBase;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,7 @@ final class SlicedWriterTest {
                 .listen(0, "127.0.0.1")
                 .await();
 
-        try (Socket client = new Socket("127.0.0.1", server.actualPort())) {
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {
             await().until(() -> written.get() == 1);
             client.getOutputStream().write(1);
             sent.complete(null);

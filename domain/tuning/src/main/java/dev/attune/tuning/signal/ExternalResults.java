@@ -1,6 +1,8 @@
 package dev.attune.tuning.signal;
 
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +19,7 @@ public final class ExternalResults {
     private static final int TOTAL_LENGTH_MAX = 2 << 20;
     private static final int RESULTS_MAX = 400;
     private static final int VALID_STEPS = 3;
+    private static final int RESULT_BYTES = 120;
     private static final long VALID_MILLIS_MIN = 15_000;
 
     private final Steps steps;
@@ -41,8 +44,29 @@ public final class ExternalResults {
         history.polledUntilMillis = Math.max(history.polledUntilMillis, untilMillis);
     }
 
-    /** Returns the number of characters in the registered queries. */
-    long totalLength() {
+    /** Estimates the memory of the queries and their results. */
+    long bytes() {
+        return histories.entrySet().stream()
+                .mapToLong(ExternalResults::estimateBytes)
+                .sum();
+    }
+
+    /** Drops the largest queries with their results. A query that is still in use is registered again. */
+    void shrinkTo(long bytesMax) {
+        while (!histories.isEmpty() && bytes() > bytesMax)
+            histories.remove(
+                    Collections.max(histories.entrySet(), Comparator.comparingLong(ExternalResults::estimateBytes))
+                            .getKey());
+    }
+
+    private static long estimateBytes(Map.Entry<ExternalQuery, History> query) {
+        long bytes = query.getKey().length();
+        for (Result each : query.getValue().newestFirst)
+            bytes += RESULT_BYTES + each.reading.missing().length();
+        return bytes;
+    }
+
+    private long totalLength() {
         return histories.keySet().stream().mapToLong(ExternalQuery::length).sum();
     }
 

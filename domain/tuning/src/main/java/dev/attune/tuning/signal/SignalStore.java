@@ -340,17 +340,20 @@ public final class SignalStore {
     public void measure(long nowMillis) {
         reporting.expire(steps.at(nowMillis));
         discovered.values().removeIf(each -> each.atMillis() < nowMillis - DISCOVERY_MILLIS);
-        bytes = external.totalLength();
+        bytes = external.bytes();
         for (SeriesId each : discovered.keySet()) bytes += each.bytes();
         for (Series each : allKept()) bytes += each.id.bytes() + each.bytes();
     }
 
     /**
-     * Frees memory until the store is no larger than {@code bytesMax}. It drops first the series that nothing asks for, then the older
-     * history of histograms, then the series that were silent the longest.
+     * Frees memory until the store is no larger than {@code bytesMax}. It drops first the series that nothing asks for and large
+     * external results, then the older history of histograms, then the series that were silent the longest.
      */
     public void shrinkTo(long bytesMax, long nowMillis) {
-        if (bytes > bytesMax) discovered.clear();
+        if (bytes > bytesMax) {
+            discovered.clear();
+            external.shrinkTo(bytesMax / 2);
+        }
         measure(nowMillis);
         List<Series> silentFirst = allKept();
         silentFirst.sort(Comparator.comparingLong(Series::lastAtMillis));

@@ -34,6 +34,7 @@ final class AppSignals {
     private static final long LINE_AGE_MILLIS_MAX = 600_000;
     private static final long LINE_FUTURE_MILLIS_MAX = 120_000;
     private static final int SOURCES_MAX = 2_000;
+    private static final long SILENT_MILLIS = 3_600_000;
     private static final int WATCHES_MAX = 32;
     private static final int BASE_BYTES = 8 << 10;
     private static final int SOURCE_BYTES = 400;
@@ -52,7 +53,10 @@ final class AppSignals {
     private final Map<String, String> templateLevels = new HashMap<>();
     private final CanaryErrors canaryErrors = new CanaryErrors();
     private final Deployments deployments;
+    // When each log sender without a connection was last seen. Nothing reports that such a sender has left.
+    private final Map<String, Long> unconnected = new HashMap<>();
     private long logBytes;
+    private int idLengthMax;
     private volatile long heardMillis;
 
     /** Someone who wants to know of new errors. */
@@ -95,6 +99,9 @@ final class AppSignals {
         long counted = 0;
         // A line can add a template, and counters for its instance.
         if (room.kept > 0) for (LogLine each : batch.lines()) if (count(each, instance, nowMillis)) counted++;
+        idLengthMax = Math.max(idLengthMax, batch.source().instance().length());
+        if (joined) unconnected.remove(instance);
+        else if (counted > 0 || unconnected.containsKey(instance)) unconnected.put(instance, nowMillis);
         if (counted > 0) measureLogs();
         IngestResult taken = new IngestResult(fates, counted, batch.lines().size() - counted);
         note(
@@ -105,7 +112,9 @@ final class AppSignals {
                 taken,
                 room.kept > 0 ? SOURCES_MAX : Math.max(1, Math.min(SOURCES_MAX, sources.size())));
         SignalOrigin source = batch.source();
+        long versionBytesMax = deployments.bytes() + Math.max(0, joined ? room.kept : room.discovered);
         deployments.heard(source.door(), instance, source.attributes().getOrDefault(VERSION, ""), nowMillis);
+        deployments.shrinkTo(versionBytesMax);
         return taken;
     }
 
@@ -162,16 +171,27 @@ final class AppSignals {
         for (Sample each : logs.take(nowMillis)) store.offer(scope.toString(), each, nowMillis);
         if (interests.expire(nowMillis)) store.want(interests.selectors(), interests.plausible());
         store.measure(nowMillis);
+        canaryErrors.expire(nowMillis);
+        unconnected.entrySet().removeIf(each -> {
+            boolean silent = each.getValue() < nowMillis - SILENT_MILLIS;
+            if (silent) logs.forget(each.getKey());
+            return silent;
+        });
         measureLogs();
     }
 
     private void measureLogs() {
-        logBytes = templates.bytes() + (long) LOG_COUNTER_BYTES * logs.counterCount();
+        logBytes = templates.bytes()
+                + (long) (LOG_COUNTER_BYTES + idLengthMax) * (logs.counterCount() + canaryErrors.countEntries());
     }
 
     /** Estimates the memory of this application's signals. */
     synchronized long bytes() {
-        return BASE_BYTES + store.bytes() + logBytes + (long) SOURCE_BYTES * sources.size();
+        return BASE_BYTES
+                + store.bytes()
+                + logBytes
+                + deployments.bytes()
+                + (SOURCE_BYTES + 3L * idLengthMax) * sources.size();
     }
 
     synchronized void shrinkBy(long bytes, long nowMillis) {

@@ -16,6 +16,7 @@ final class CanaryErrors {
 
     private static final int TEMPLATES_MAX = 4_096;
     private static final int INSTANCES_MAX = 1_000;
+    private static final long USUAL_MILLIS = 3_600_000;
 
     /** Of templates that came as errors: who had them while it was no canary, and since when. */
     private final Map<String, Map<String, Long>> others = new HashMap<>();
@@ -57,6 +58,16 @@ final class CanaryErrors {
     /** A comparison has ended: what its canaries tell for a while may be from before. */
     void end(Set<String> canaries, long nowMillis) {
         for (String each : canaries) canary(each, nowMillis);
+    }
+
+    /** Forgets the templates that another instance had long ago. No comparison that begins later can attribute those to its canaries. */
+    void expire(long nowMillis) {
+        others.values().removeIf(had -> had.values().stream().anyMatch(since -> since < nowMillis - USUAL_MILLIS));
+    }
+
+    int countEntries() {
+        return canaryUntil.size()
+                + others.values().stream().mapToInt(had -> 1 + had.size()).sum();
     }
 
     /** Whether only canaries ever had an error of this template. */

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 final class Deployments {
     private static final int INSTANCES_MAX = 2_000;
     private static final int KEPT_MAX = 32;
+    private static final int ENTRY_BYTES = 150;
 
     /** Who begins to listen hears every version for the first time. */
     private static final long WARM_MILLIS = 60_000;
@@ -24,6 +25,7 @@ final class Deployments {
     // By door: two ways of one instance may name the same version differently.
     private final Map<String, Map<String, String>> versions = new TreeMap<>();
     private final Deque<Deployment> newest = new ArrayDeque<>();
+    private int entryLengthMax;
 
     /** What was deployed, in words. */
     record Deployment(String what, long atMillis) {}
@@ -46,10 +48,24 @@ final class Deployments {
         if (version.equals(before)) return;
         boolean isFirst = before == null && !known.isEmpty() && !known.containsValue(version);
         known.put(instance, version);
+        entryLengthMax = Math.max(entryLengthMax, instance.length() + version.length());
         if (known.size() > INSTANCES_MAX) known.remove(known.keySet().iterator().next());
         if (nowMillis < sinceMillis + WARM_MILLIS) return;
         if (before != null) note(instance + " went from version " + before + " to " + version, nowMillis);
         else if (isFirst) note(instance + " came with version " + version, nowMillis);
+    }
+
+    /** Estimates the memory of the known versions. */
+    long bytes() {
+        return (ENTRY_BYTES + 2L * entryLengthMax)
+                * versions.values().stream().mapToLong(Map::size).sum();
+    }
+
+    /** Forgets the least recently seen instances. One per protocol stays, so that a new version is still noticed. */
+    void shrinkTo(long bytesMax) {
+        for (Map<String, String> known : versions.values())
+            while (known.size() > 1 && bytes() > bytesMax)
+                known.remove(known.keySet().iterator().next());
     }
 
     /** Somebody says that a version is being deployed. */

@@ -46,6 +46,8 @@ public final class LeaderSignalStore {
     private final MemoryShare memory;
     private final Reservation held;
     private final RecentQueries queries = new RecentQueries();
+    // Separate, so that queries cannot displace the history that a planned rollout needs.
+    private final RecentQueries warmUps = new RecentQueries();
     private final AtomicLong bytes = new AtomicLong();
     private volatile long lastStepMillis;
     private final Steps steps;
@@ -81,6 +83,7 @@ public final class LeaderSignalStore {
     void end() {
         since.set(Long.MAX_VALUE);
         queries.expire(Long.MAX_VALUE);
+        warmUps.expire(Long.MAX_VALUE);
         applications.clear();
         compared.clear();
         measure();
@@ -114,7 +117,8 @@ public final class LeaderSignalStore {
     public void want(SignalScope scope, String owner, List<Selector> selectors, long untilMillis) {
         want(scope, owner, selectors, List.of(), untilMillis);
         var query = new RecentQueries.Query(scope, owner);
-        for (var displaced : queries.add(query, selectors, untilMillis, memory.limit() / QUERIES_DIVISOR)) {
+        RecentQueries recent = owner.startsWith(SeriesAllowlist.QUERY_PREFIX) ? queries : warmUps;
+        for (var displaced : recent.add(query, selectors, untilMillis, memory.limit() / QUERIES_DIVISOR)) {
             application(displaced.scope()).want(displaced.owner(), List.of(), List.of(), 0);
             memory.countRefusal();
         }
@@ -233,6 +237,7 @@ public final class LeaderSignalStore {
 
     private long measure() {
         long total = queries.bytes()
+                + warmUps.bytes()
                 + applications.values().stream().mapToLong(AppSignals::bytes).sum();
         bytes.set(total);
         held.resize(total);
@@ -263,6 +268,7 @@ public final class LeaderSignalStore {
         List<AppSignals> all = new ArrayList<>(applications.values());
         lastStepMillis = nowMillis;
         queries.expire(nowMillis);
+        warmUps.expire(nowMillis);
         all.forEach(each -> each.step(nowMillis));
         long excess = measure() - memory.limit();
         if (excess <= 0) return;

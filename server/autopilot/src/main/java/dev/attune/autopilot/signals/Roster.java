@@ -3,10 +3,18 @@ package dev.attune.autopilot.signals;
 import dev.attune.centre.instances.InstanceDirectory;
 import dev.attune.centre.instances.InstanceQuery.Sender;
 import dev.attune.config.instance.FleetView;
+import dev.attune.http.memory.HeapSizes;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,8 +22,16 @@ import java.util.stream.Stream;
 /** The leader's list of connected instances, by application. Metrics are attributed to instances only through this list. Thread-safe. */
 final class Roster {
     private static final String ENDS_WITH_ID = "service.instance.id";
+    private static final int SENDER_BYTES = 300;
+    private static final int ENTRY_BYTES = 100;
 
     private final Map<SignalScope, SortedMap<String, Joined>> byScope = new TreeMap<>();
+    private final Map<SignalScope, Long> bytesByScope = new HashMap<>();
+    private final Reservation held;
+
+    Roster(MemoryShare memory) {
+        this.held = memory.reservation();
+    }
 
     /** One instance, with one of the nodes that it is connected to. */
     private record Joined(String node, List<Sender> connections) {
@@ -32,14 +48,17 @@ final class Roster {
 
     synchronized void clear() {
         byScope.clear();
+        bytesByScope.clear();
+        held.resize(0);
     }
 
     /** Replaces the instances of an application, except those of pending nodes. Returns the instances that have left. */
     List<Left> replace(SignalScope scope, FleetView<List<InstanceDirectory.Part<Sender[]>>> view) {
         SortedMap<String, Joined> next = new TreeMap<>();
+        Map<Map<String, Long>, Map<String, Long>> releases = new HashMap<>();
         for (InstanceDirectory.Part<Sender[]> part : view.value())
             for (Sender each : part.result())
-                next.merge(each.id(), new Joined(part.node(), List.of(each)), Joined::plus);
+                next.merge(each.id(), new Joined(part.node(), List.of(compact(each, releases))), Joined::plus);
         List<Left> left = new ArrayList<>();
         synchronized (this) {
             byScope.getOrDefault(scope, new TreeMap<>()).forEach((id, before) -> {
@@ -48,8 +67,31 @@ final class Roster {
             });
             if (next.isEmpty()) byScope.remove(scope);
             else byScope.put(scope, next);
+            long bytes = estimateBytes(next.values());
+            Long before = next.isEmpty() ? bytesByScope.remove(scope) : bytesByScope.put(scope, bytes);
+            held.resize(held.bytes() + bytes - (before == null ? 0 : before));
         }
         return left;
+    }
+
+    /** Keeps only the labels that identify an instance or name its metrics port, and shares equal releases. */
+    private static Sender compact(Sender sender, Map<Map<String, Long>, Map<String, Long>> releases) {
+        Map<String, String> labels = new HashMap<>(sender.labels());
+        labels.entrySet()
+                .removeIf(each -> !isOfOne(each.getKey()) && !each.getValue().startsWith(":"));
+        return new Sender(sender.id(), sender.ip(), labels, releases.computeIfAbsent(sender.releases(), same -> same));
+    }
+
+    private static long estimateBytes(Collection<Joined> instances) {
+        Set<Map<String, Long>> releases = Collections.newSetFromMap(new IdentityHashMap<>());
+        long bytes = 0;
+        for (Joined joined : instances)
+            for (Sender each : joined.connections) {
+                bytes += SENDER_BYTES + HeapSizes.estimate(each.labels());
+                if (releases.add(each.releases()))
+                    bytes += (long) ENTRY_BYTES * each.releases().size();
+            }
+        return bytes;
     }
 
     /** The ids of those connected. */

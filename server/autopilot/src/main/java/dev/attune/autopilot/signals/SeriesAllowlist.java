@@ -47,6 +47,9 @@ final class SeriesAllowlist {
             Selector.of("adapter_caffeine_max"),
             Selector.of("up"));
 
+    /** Starts the owner names of users' queries. */
+    static final String QUERY_PREFIX = "tile/";
+
     private static final int OWNERS_MAX = 1_000;
 
     private final Map<String, Interest> byOwner = new LinkedHashMap<>();
@@ -57,7 +60,7 @@ final class SeriesAllowlist {
     void set(String owner, List<Selector> selectors, List<Plausible> plausible, long untilMillis) {
         if (selectors.isEmpty() && plausible.isEmpty()) byOwner.remove(owner);
         // Queries must not keep a policy or a guard from getting its metrics.
-        else if (untilMillis == Long.MAX_VALUE || byOwner.size() < OWNERS_MAX || byOwner.containsKey(owner))
+        else if (!owner.startsWith(QUERY_PREFIX) || byOwner.size() < OWNERS_MAX || byOwner.containsKey(owner))
             byOwner.put(owner, new Interest(List.copyOf(selectors), List.copyOf(plausible), untilMillis));
     }
 

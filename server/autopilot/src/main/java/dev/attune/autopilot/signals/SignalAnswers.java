@@ -174,7 +174,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         int points = Math.max(0, Math.min(POINTS_MAX, asked.path("points").asInt(0)));
         Expression expression = compile(text);
         long now = node.clock().millis();
-        signals.want(scope, "tile/" + text, expression.selectors(), now + TILE_MILLIS);
+        signals.want(scope, SeriesAllowlist.QUERY_PREFIX + text, expression.selectors(), now + TILE_MILLIS);
         boolean alone = asked.path("by").asText("").equals("instance");
         String since = since(scope);
         return signals.ask(scope, now, view -> {

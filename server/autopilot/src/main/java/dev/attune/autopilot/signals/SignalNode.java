@@ -41,7 +41,7 @@ public final class SignalNode {
 
     private final Dependencies dependencies;
     private final SignalPeers peers;
-    private final Roster roster = new Roster();
+    private final Roster roster;
     private final LeaderSignalStore signals;
     private final RosterFollower follower;
     private final AtomicLong underWay = new AtomicLong();
@@ -73,6 +73,7 @@ public final class SignalNode {
 
     public SignalNode(Dependencies dependencies) {
         this.dependencies = dependencies;
+        this.roster = new Roster(dependencies.memory().settings());
         this.signals = new LeaderSignalStore(
                 roster, dependencies.steps(), dependencies.memory().signals(), System::nanoTime);
         this.peers = new SignalPeers(dependencies.transport());

@@ -123,11 +123,11 @@ public final class CanaryAnalyzer {
 
     private CompletableFuture<Void> look(Rollout rollout) {
         RolloutRecord record = rollout.record();
+        if (record.phase() != Phase.STAGE) return CompletableFuture.completedFuture(null);
         return guardsOf(record)
                 .thenComposeAsync(
                         specs -> {
-                            if (specs.isEmpty() || record.phase() != Phase.STAGE)
-                                return CompletableFuture.<Void>completedFuture(null);
+                            if (specs.isEmpty()) return CompletableFuture.<Void>completedFuture(null);
                             StageWatch watch;
                             synchronized (this) {
                                 watch = watches.computeIfAbsent(

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.centre.instances.InstanceDirectory;
+import dev.attune.centre.instances.InstanceQuery.Sender;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.StoreKeyspace;
+import dev.attune.config.instance.FleetView;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
@@ -15,16 +18,20 @@ import dev.attune.model.signal.Measurement;
 import dev.attune.store.Command;
 import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.expression.Language;
+import dev.attune.tuning.signal.ExternalQuery;
 import dev.attune.tuning.signal.Quality;
+import dev.attune.tuning.signal.Reading;
 import dev.attune.tuning.signal.SampleOutcome;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
+import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.Steps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -35,7 +42,7 @@ class SignalMemoryTest {
     private static final long NOW = 1_700_000_000_000L;
 
     private final MemoryShare share = new MemoryShare("signals", () -> LIMIT);
-    private final LeaderSignalStore store = new LeaderSignalStore(new Roster(), Steps.DEFAULT, share, () -> 0);
+    private final LeaderSignalStore store = new LeaderSignalStore(new Roster(share), Steps.DEFAULT, share, () -> 0);
 
     SignalMemoryTest() {
         store.begin(NOW);
@@ -59,12 +66,13 @@ class SignalMemoryTest {
     void queries_areCounted_andDisplaceOlderQueriesButNoPolicy() {
         SignalScope scope = new SignalScope("prod", "orders");
         store.want(scope, "policy", List.of(Selector.of("policy_metric")), List.of());
+        store.want(scope, "guards/1", List.of(Selector.of("guard_metric")), NOW + 1);
         for (int i = 0; i < 200; i++)
             store.want(scope, "tile/" + i, List.of(Selector.parse("m" + i + "{" + "a='1',".repeat(16) + "}")), NOW + 1);
         store.step(NOW);
 
         assertThat(store.application(scope).listStoredMetrics())
-                .contains("policy_metric", "m199")
+                .contains("policy_metric", "guard_metric", "m199")
                 .doesNotContain("m0");
         assertThat(share.used()).isBetween(LIMIT / 5, LIMIT / 3);
         store.step(NOW + 2);
@@ -98,6 +106,71 @@ class SignalMemoryTest {
                     .extracting(SignalScope::application)
                     .containsExactly("b", "c");
         }
+    }
+
+    @Test
+    void versionsOfSenders_areCounted_andStopGrowing() {
+        for (int i = 0; i < 100; i++) sendAs("i" + i, "v".repeat(250), List.of());
+        assertThat(share.used()).isGreaterThan(100_000);
+
+        for (int i = 100; i < 2_000; i++) sendAs("i" + i, "v".repeat(250), List.of());
+        assertThat(share.used()).isLessThan(LIMIT * 3 / 4);
+    }
+
+    @Test
+    void logCountersOfSendersWithoutAConnection_expire() {
+        for (int i = 0; i < 200; i++) sendAs("i" + i, "", List.of(new LogLine(0, "ERROR", "failed")));
+        AppSignals signals = store.application(new SignalScope("prod", "orders"));
+        long before = signals.bytes() - signals.ask(SignalStore::bytes);
+
+        store.step(NOW + 2 * 3_600_000);
+
+        // Three counters and one error entry of 200 bytes for each sender.
+        assertThat(signals.bytes() - signals.ask(SignalStore::bytes)).isLessThan(before - 200 * 4 * 200);
+    }
+
+    @Test
+    void resultsOfExternalQueries_areCounted_andEvicted() {
+        SignalScope scope = new SignalScope("prod", "orders");
+        sendAs("i", "", List.of());
+        var results = store.ask(scope, NOW, view -> view.store().external());
+        for (int i = 0; i < 32 * 400; i++) {
+            ExternalQuery query = ExternalQuery.promQl("q" + i % 32);
+            results.register(query, NOW);
+            results.record(query, NOW, new Reading(0, 0, 0, "x".repeat(100)));
+        }
+
+        store.step(NOW);
+
+        assertThat(share.used()).isBetween(LIMIT / 4, LIMIT);
+        assertThat(results.listRegistered(NOW)).hasSizeBetween(1, 31);
+    }
+
+    @Test
+    void roster_countsEqualReleasesOnce_andDropsOtherLabels() {
+        SignalScope scope = new SignalScope("prod", "orders");
+        Map<String, Long> releases = new TreeMap<>();
+        for (long i = 0; i < 200; i++) releases.put("f" + i, i);
+        Sender[] senders = new Sender[100];
+        for (int i = 0; i < senders.length; i++)
+            senders[i] =
+                    new Sender("i" + i, "127.0.0.1", Map.of("note", "x".repeat(2_000), "metrics", ":1/m"), releases);
+        Roster roster = new Roster(share);
+
+        roster.replace(
+                scope, new FleetView<>(List.of(new InstanceDirectory.Part<>("n1", senders)), Map.of(), Set.of(), 0));
+
+        assertThat(share.used()).isBetween(50_000L, 100_000L);
+        assertThat(roster.inForce(scope, "i7")).isEqualTo(releases);
+        assertThat(roster.labelled(scope, "metrics")).hasSize(100);
+        roster.replace(scope, new FleetView<>(List.of(), Map.of(), Set.of(), 0));
+        assertThat(share.used()).isZero();
+    }
+
+    private void sendAs(String instance, String version, List<LogLine> lines) {
+        var origin = new SignalOrigin(
+                new SignalScope("prod", "orders"), instance, new TreeMap<>(Map.of("service.version", version)), "otlp");
+        store.take(List.of(new SignalBatch(origin, List.of(), lines)), NOW);
     }
 
     @Test

@@ -9,6 +9,10 @@ public final class SignalStoreFixture {
     private SignalStoreFixture() {}
 
     public static LeaderSignalStore create(LongSupplier nanoTime) {
-        return new LeaderSignalStore(new Roster(), Steps.DEFAULT, new MemoryShare("signals", () -> 1 << 20), nanoTime);
+        return new LeaderSignalStore(
+                new Roster(new MemoryShare("settings", () -> 0)),
+                Steps.DEFAULT,
+                new MemoryShare("signals", () -> 1 << 20),
+                nanoTime);
     }
 }

@@ -11,6 +11,7 @@ import dev.attune.facades.ReleaseMessage;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.ReadAccount;
+import dev.attune.http.memory.SoftCache;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads and changes configurations by Nacos' names, for HTTP and gRPC. Thread-safe; never blocks. */
 final class Configs {
@@ -38,7 +38,7 @@ final class Configs {
     private final MetadataStore metadata;
     private final NacosAddressMapper places;
     // A fleet reads the same release, which is decoded only once.
-    private final Map<ReleaseId, CompletableFuture<ReleaseDetails>> details = new ConcurrentHashMap<>();
+    private final SoftCache<ReleaseId, CompletableFuture<ReleaseDetails>> details = new SoftCache<>(DETAILS_MAX);
 
     private record ReleaseId(Coordinate file, long release, long revision) {}
 
@@ -113,7 +113,7 @@ final class Configs {
         CompletableFuture<ReleaseDetails> known = details.get(id);
         if (known != null && !known.isCompletedExceptionally()) return known;
         known = ReadAccount.callReserved(() -> readDetails(caller, id));
-        if (details.size() >= DETAILS_MAX) details.clear();
+
         details.put(id, known);
         return known;
     }

@@ -56,14 +56,14 @@ public final class NotServed implements Routes {
 
     /** Why this call is refused; the first of a client is written to the log. */
     public AttuneException refusal(String call, String client) {
-        if (told.size() < TOLD_MAX && told.add(call + " " + client))
+        if (told.size() < TOLD_MAX && told.add(shown(call) + " " + shown(client)))
             LOG.info("event=call-not-served facade={} call=\"{}\" client=\"{}\"", facade, shown(call), shown(client));
         return new AttuneException(
                 ErrorCode.NOT_FOUND, ("Attune does not serve this call. " + advice.apply(shown(call))).strip());
     }
 
     private static String shown(String text) {
-        String plain = text.replaceAll("[\\p{Cntrl}\"]", "?");
-        return plain.length() <= SHOWN_MAX ? plain : plain.substring(0, SHOWN_MAX) + "…";
+        String start = text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
+        return start.replaceAll("[\\p{Cntrl}\"]", "?");
     }
 }

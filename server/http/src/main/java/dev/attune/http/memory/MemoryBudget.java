@@ -155,7 +155,7 @@ public final class MemoryBudget {
         return bulk;
     }
 
-    /** The stored policies and settings that background tasks keep in memory. */
+    /** What background tasks keep in memory: stored policies and settings, and the leader's list of instances. */
     public MemoryShare settings() {
         return settings;
     }

@@ -17,9 +17,8 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
@@ -33,6 +32,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
     private final Store store;
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final AtomicInteger longReads = new AtomicInteger();
     private final HashTrail trail = new HashTrail();
     private volatile long revision;
     private volatile boolean closed;
@@ -182,22 +182,24 @@ public final class StateHost implements StateMachine, AutoCloseable {
             if (closed) throw new AttuneException(ErrorCode.UNAVAILABLE, "The node is stopping.");
             return look.apply(store);
         } finally {
-            lock.readLock().unlock();
+            unlockAfterReading();
         }
     }
 
     /**
      * New readers queue behind a writer, which may itself be waiting for a long read. A thread that serves small requests joins that read
-     * instead. It waits for a moment first, so that a stream of small reads cannot starve the writer.
+     * instead. Long reads do queue, so the writer cannot starve.
      */
-    private void lockForReading() {
-        Lock read = lock.readLock();
-        try {
-            if (NodeThreads.servesSmallRequests() && (read.tryLock(1, TimeUnit.MILLISECONDS) || read.tryLock())) return;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        read.lock();
+    void lockForReading() {
+        boolean small = NodeThreads.servesSmallRequests();
+        if (small && longReads.get() > 0 && lock.readLock().tryLock()) return;
+        lock.readLock().lock();
+        if (!small) longReads.incrementAndGet();
+    }
+
+    void unlockAfterReading() {
+        if (!NodeThreads.servesSmallRequests()) longReads.decrementAndGet();
+        lock.readLock().unlock();
     }
 
     /** Gives back some of the disk space of what was forgotten. */
@@ -222,10 +224,6 @@ public final class StateHost implements StateMachine, AutoCloseable {
 
     Store store() {
         return store;
-    }
-
-    ReadWriteLock lock() {
-        return lock;
     }
 
     @Override

@@ -139,7 +139,7 @@ public final class WatchLoop implements AutoCloseable {
 
     private boolean step() {
         stepping.lock();
-        host.lock().readLock().lock();
+        host.lockForReading();
         try {
             runWishes();
             catchingUp = hub.advance();
@@ -150,7 +150,7 @@ public final class WatchLoop implements AutoCloseable {
             watchers = hub.watcherCount();
             return catchingUp || !wishes.isEmpty();
         } finally {
-            host.lock().readLock().unlock();
+            host.unlockAfterReading();
             stepping.unlock();
         }
     }

@@ -69,6 +69,8 @@ public final class RolloutNode implements Voters {
     // All below: lane only.
     private boolean settling;
     private boolean recordsChanged;
+    private long guardBytes;
+    private long memoryCounts;
     // Whether something has come that the coordinator rests on; what instances answer is none of it before it is
     // stored.
     private boolean toMove;
@@ -191,15 +193,25 @@ public final class RolloutNode implements Voters {
             settling = false;
             agent.settle();
             meters.running(rollouts.all().size());
-            if (recordsChanged)
-                held.resize(rollouts.all().values().stream()
-                        .mapToLong(RolloutSizes::estimate)
-                        .sum());
+            if (recordsChanged) countMemory();
             recordsChanged = false;
             if (!toMove) return;
             toMove = false;
             if (!rollouts.isEmpty() && leads()) controller.settle();
         });
+    }
+
+    private void countMemory() {
+        long recordBytes = rollouts.all().values().stream()
+                .mapToLong(RolloutSizes::estimate)
+                .sum();
+        held.resize(recordBytes + guardBytes);
+        long count = ++memoryCounts;
+        RolloutSizes.estimateGuards(keyspace, rollouts.all().values())
+                .thenAccept(bytes -> lane.execute(() -> {
+                    guardBytes = bytes;
+                    if (count == memoryCounts) held.resize(recordBytes + bytes);
+                }));
     }
 
     private void catchUp() {

@@ -1,14 +1,21 @@
 package dev.attune.centre.rollouts;
 
+import dev.attune.centre.keyspace.Keyspace;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Estimates the memory of unfinished rollouts, in bytes. */
 final class RolloutSizes {
     private static final int RECORD_BYTES = 2 << 10;
     private static final int FILE_BYTES = 220;
     private static final int TARGET_BYTES = 300;
+    private static final int GUARD_WEIGHT = 60;
     // The node's own, and those for the list of rollouts and for timelines.
     private static final int RECORD_COPIES = 3;
 
@@ -19,6 +26,15 @@ final class RolloutSizes {
         for (FileMove each : record.plan().files())
             bytes += FILE_BYTES + each.file().toString().length();
         return RECORD_COPIES * bytes;
+    }
+
+    /** Completes with the memory of the compiled guards. Every node counts them, because any node can become the leader. */
+    static CompletableFuture<Long> estimateGuards(Keyspace keyspace, Collection<Rollout> rollouts) {
+        List<KeyRange> guards = rollouts.stream()
+                .map(Rollout::record)
+                .map(each -> KeyRange.key(RolloutKeys.guards(each.environment(), each.number())))
+                .toList();
+        return keyspace.measure(guards).thenApply(stored -> stored * GUARD_WEIGHT);
     }
 
     static long estimate(Rollout rollout) {

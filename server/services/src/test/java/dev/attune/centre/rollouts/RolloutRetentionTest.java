@@ -6,6 +6,7 @@ import dev.attune.centre.files.RolloutIndexCache;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.StoreKeyspace;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
@@ -14,6 +15,7 @@ import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Position;
+import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -82,6 +85,21 @@ final class RolloutRetentionTest {
                         KeyRange.key(RolloutKeys.guards("prod", 1)),
                         RolloutKeys.instances("prod", 1))
                 .doesNotContain(KeyRange.key(RolloutKeys.record("prod", 2)));
+    }
+
+    @Test
+    void guardsOfUnfinishedRollouts_countAsCompiled() {
+        try (StoreKeyspace store = new StoreKeyspace()) {
+            for (int number = 1; number <= 2; number++)
+                store.write(new Command.Mutate(
+                                null,
+                                Operation.Put.of(RolloutKeys.guards("prod", number), Bytes.wrap(new byte[10_000]))))
+                        .join();
+            Rollout unfinished = new Rollout(at(2, Phase.QUEUED, 1), 1, new TreeMap<>());
+
+            assertThat(RolloutSizes.estimateGuards(store, List.of(unfinished)).join())
+                    .isBetween(600_000L, 620_000L);
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A client of one application, as the list of instances shows it. Callable from any thread. */
 public final class ListedInstance {
@@ -28,7 +29,8 @@ public final class ListedInstance {
     private final Reservation held;
     private final InstanceRegistry instances;
     private final Principal caller;
-    private final InstanceSpec spec;
+    // Null if the labels did not fit in the memory budget.
+    private final @Nullable InstanceSpec spec;
     // Guarded by this. The updates have no file contents, which would outlive their place in the memory budget.
     private final Map<String, ConfigUpdate> given = new TreeMap<>();
     private final Set<String> files = new TreeSet<>();
@@ -38,10 +40,10 @@ public final class ListedInstance {
     public ListedInstance(InstanceRegistry instances, MemoryShare memory, Principal caller, InstanceSpec spec) {
         this.instances = instances;
         this.caller = caller;
-        this.spec = spec;
         this.memory = memory;
         this.held = memory.reservation();
         gone = !reserve(FIXED_BYTES + HeapSizes.estimate(spec.labels()));
+        this.spec = gone ? null : spec;
     }
 
     private boolean reserve(long more) {
@@ -55,7 +57,7 @@ public final class ListedInstance {
 
     /** It asks for these files too. */
     public synchronized void asks(Collection<String> more) {
-        if (gone) return;
+        if (gone || spec == null) return;
         int before = files.size();
         for (String file : more)
             if (files.size() < FILES_MAX && !files.contains(file) && reserve(FILE_BYTES + HeapSizes.estimate(file)))

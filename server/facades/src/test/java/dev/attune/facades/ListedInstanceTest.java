@@ -11,6 +11,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,20 @@ final class ListedInstanceTest {
                 .isFalse();
         first.left();
         assertThat(memory.used()).isZero();
+    }
+
+    @Test
+    void unlistedClient_doesNotRetainItsLabels() {
+        List<InstanceSpec> specs = new ArrayList<>(List.of(InstanceSpec.of("i1", "prod", "orders")));
+        WeakReference<InstanceSpec> spec = new WeakReference<>(specs.get(0));
+        ListedInstance unlisted = new ListedInstance(
+                InstanceRegistry.NONE, new MemoryShare("instances", () -> 0), RunningFacade.ADMIN, specs.remove(0));
+
+        await().until(() -> {
+            System.gc();
+            return spec.refersTo(null);
+        });
+        assertThat(unlisted.isListed()).isFalse();
     }
 
     private static WeakReference<Bytes> sendFile(ListedInstance listed) {

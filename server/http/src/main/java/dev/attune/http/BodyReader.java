@@ -54,7 +54,7 @@ final class BodyReader {
         if (!upload.grow((int) declaredLength(raw))) return;
         raw.handler(upload::append);
         raw.endHandler(end -> {
-            if (upload.end()) whole.accept(upload.body());
+            if (upload.end()) whole.accept(upload.takeBody());
         });
         raw.exceptionHandler(gone -> {
             if (upload.end()) held.close();
@@ -96,9 +96,11 @@ final class BodyReader {
             size = needed;
         }
 
-        Bytes body() {
-            if (size < bytes.length) bytes = Arrays.copyOf(bytes, size);
-            return Bytes.wrap(bytes);
+        /** Returns the body and drops it here, because the request's handlers retain this upload until the response ends. */
+        Bytes takeBody() {
+            Bytes body = Bytes.wrap(size < bytes.length ? Arrays.copyOf(bytes, size) : bytes);
+            bytes = new byte[0];
+            return body;
         }
 
         /** Returns false if the upload had ended before. */

@@ -205,7 +205,11 @@ public final class HttpListener implements AutoCloseable {
         if (raw.response().closed()) request.abandon();
         else raw.response().closeHandler(gone -> request.abandon());
         CompletableFuture<RequestRunner.Counted> handled = runner.run(request);
-        handled.whenComplete((done, failure) -> body.close());
+        handled.whenComplete((done, failure) -> {
+            // An open stream retains its request, whose body is no longer counted.
+            if (failure == null && done.reply().events() != null) request.dropBody();
+            body.close();
+        });
         request.idleTimeoutSuspended().thenRun(() -> IdleTimeouts.suspendUntil(raw.connection(), handled));
         onLoop(
                 Http2Upgrade.whenDone(raw, handled),

@@ -27,13 +27,13 @@ public final class Request {
     private final Map<String, String> pathParameters;
     private final Map<String, String> query;
     private final Function<String, Optional<String>> headers;
-    private final Bytes body;
     private final String address;
     private final Reservation responseMemory;
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private final CompletableFuture<Void> parked = new CompletableFuture<>();
     private final CompletableFuture<Void> idleTimeoutSuspended = new CompletableFuture<>();
     private final long arrivalNanos = System.nanoTime();
+    private volatile Bytes body;
     private volatile boolean readOnly;
 
     Request(
@@ -191,6 +191,11 @@ public final class Request {
         abandoned.complete(null);
     }
 
+    void dropBody() {
+        body = Bytes.EMPTY;
+    }
+
+    /** Returns the body. It is empty once the handler has returned an event stream. */
     public Bytes body() {
         return body;
     }

@@ -12,6 +12,7 @@ import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,7 @@ class RequestMemoryTest {
     private final MemoryBudget memory = running.streams.memory();
     private final List<CompletableFuture<Reply>> handling = new CopyOnWriteArrayList<>();
     private final CompletableFuture<SseStream> stream = new CompletableFuture<>();
+    private final CompletableFuture<WeakReference<byte[]>> streamBody = new CompletableFuture<>();
     private final Bytes content = Bytes.utf8("x".repeat(300_000) + "end");
 
     RequestMemoryTest() {
@@ -67,12 +69,29 @@ class RequestMemoryTest {
                     return reply;
                 })
                 .bulk());
+        running.table.add(Route.post("/watch", Permission.PUBLIC, "watch", request -> {
+            streamBody.complete(new WeakReference<>(request.body().unsafeArray()));
+            return Reply.jsonLines(opened -> opened.onClose(request::abandon)).now();
+        }));
         running.listen(HttpOptions.loopback(0));
     }
 
     @AfterEach
     void stop() {
         running.close();
+    }
+
+    @Test
+    void openStream_doesNotRetainItsRequestBody() throws IOException {
+        try (Wire wire = running.connect()) {
+            wire.send("POST /watch HTTP/1.1\nHost: h\nContent-Length: " + LARGE + "\n\n" + "x".repeat(LARGE));
+            assertThat(wire.head()).startsWith("HTTP/1.1 200");
+
+            await().until(() -> {
+                System.gc();
+                return streamBody.join().refersTo(null);
+            });
+        }
     }
 
     @Test

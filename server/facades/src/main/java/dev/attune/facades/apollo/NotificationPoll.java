@@ -5,6 +5,8 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.http.LiveStreams;
+import dev.attune.http.memory.HeapSizes;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
@@ -24,6 +26,8 @@ import java.util.concurrent.CompletableFuture;
 final class NotificationPoll {
     /** So that one answer names all that one release, or the start of a client, is about. */
     private static final long GATHER_MILLIS = 20;
+    // In addition to the subscription, which a file that the caller may not read does not have.
+    private static final long NAMESPACE_BYTES = 768;
 
     private final Namespaces namespaces;
     private final Vertx vertx;
@@ -49,6 +53,10 @@ final class NotificationPoll {
      * @param known by namespace the revision that the client was told of last; -1 for none
      */
     static CompletableFuture<Map<String, Long>> start(Dependencies given, ApolloCaller asker, Map<String, Long> known) {
+        Reservation held = given.streams()
+                .memory()
+                .subscriptions()
+                .reserve(known.size() * NAMESPACE_BYTES + HeapSizes.estimate(known.keySet()));
         NotificationPoll poll = new NotificationPoll(given.namespaces(), given.vertx(), asker, known.size());
         long timer =
                 given.vertx().setTimer(Math.max(1, given.hold().toMillis()), late -> poll.answer.complete(Map.of()));
@@ -57,6 +65,7 @@ final class NotificationPoll {
         poll.answer.whenComplete((done, failure) -> {
             given.vertx().cancelTimer(timer);
             forget.run();
+            held.close();
         });
         known.forEach(poll::follow);
         return poll.answer;

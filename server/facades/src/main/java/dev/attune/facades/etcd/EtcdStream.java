@@ -12,7 +12,9 @@ import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
 import dev.attune.model.AttuneException;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
 /**
@@ -48,9 +50,11 @@ record EtcdStream(
     }
 
     private CompletableFuture<Reply> handle(Request request, LiveStreams streams) {
-        List<Message> messages = kind == Kind.WAITING
-                ? List.of(GatewayJson.parse(request.body(), empty))
-                : GatewayJson.parseAll(request.body(), empty);
+        // Delivery empties the queue, so that an open stream does not retain its requests.
+        Queue<Message> messages = new ConcurrentLinkedQueue<>(
+                kind == Kind.WAITING
+                        ? List.of(GatewayJson.parse(request.body(), empty))
+                        : GatewayJson.parseAll(request.body(), empty));
         if (kind == Kind.ENDLESS)
             return Reply.jsonLines(stream -> open(request, messages, stream)).now();
         BufferedJsonCall call = new BufferedJsonCall(
@@ -61,7 +65,7 @@ record EtcdStream(
                 .whenComplete((reply, failure) -> inbound.over());
     }
 
-    private void open(Request request, List<Message> messages, SseStream stream) {
+    private void open(Request request, Queue<Message> messages, SseStream stream) {
         StreamedJsonCall call = new StreamedJsonCall(request, stream);
         GrpcMethod.Inbound inbound = start.apply(call);
         deliver(messages, inbound, call);
@@ -69,13 +73,15 @@ record EtcdStream(
     }
 
     /** Returns whether all messages were accepted. Otherwise the call has failed. */
-    private static boolean deliver(List<Message> messages, GrpcMethod.Inbound inbound, ServerCall call) {
+    private static boolean deliver(Queue<Message> messages, GrpcMethod.Inbound inbound, ServerCall call) {
         try {
             for (Message each : messages) inbound.message(each.toByteArray());
             return true;
         } catch (AttuneException e) {
             call.fail(e);
             return false;
+        } finally {
+            messages.clear();
         }
     }
 }

@@ -109,6 +109,7 @@ final class LockCalls {
         private final Wait<Q> wait;
         private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
         private volatile boolean answered;
+        private boolean received;
 
         Waiting(ServerCall call, Parser<Q> parser, Wait<Q> wait) {
             this.call = call;
@@ -118,6 +119,8 @@ final class LockCalls {
 
         @Override
         public void message(byte[] bytes) {
+            if (received) throw RequestMapper.invalid("several requests on one stream (expected: 1)");
+            received = true;
             wait.answer(call, GrpcMethod.parse(parser, bytes), this).whenComplete((answer, failure) -> {
                 answered = true;
                 if (failure != null) {
@@ -153,11 +156,12 @@ final class LockCalls {
     private CompletableFuture<MessageLite> campaign(ServerCall call, CampaignRequest asked, Waiting<?> waiting) {
         Bytes name = RequestMapper.bytes(asked.getName());
         Bytes value = RequestMapper.bytes(asked.getValue());
+        // The callback must not capture the request: its value is not counted during the wait.
         return acquire(call.principal(), name, asked.getLease(), value, waiting)
                 .thenApply(held -> CampaignResponse.newBuilder()
                         .setHeader(ResponseMapper.header(held.revision))
                         .setLeader(LeaderKey.newBuilder()
-                                .setName(asked.getName())
+                                .setName(ResponseMapper.string(name))
                                 .setKey(ResponseMapper.string(held.key))
                                 .setRev(held.revision)
                                 .setLease(held.lease))

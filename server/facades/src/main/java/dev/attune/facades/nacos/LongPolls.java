@@ -3,6 +3,8 @@ package dev.attune.facades.nacos;
 import dev.attune.access.Principal;
 import dev.attune.facades.ListedInstance;
 import dev.attune.facades.PollingInstances;
+import dev.attune.http.memory.HeapSizes;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
@@ -25,15 +27,19 @@ import java.util.concurrent.TimeUnit;
 final class LongPolls {
     /** How long the present state may take to be known before the client is told that nothing changed. */
     private static final Duration LOOK_MAX = Duration.ofSeconds(5);
+    // In addition to the subscription, which a file that the caller may not read does not have.
+    private static final long LISTEN_BYTES = 384;
 
     private final ConfigWatcher listening;
     private final NacosAddressMapper places;
     private final PollingInstances clients;
+    private final MemoryShare memory;
 
-    LongPolls(ConfigWatcher listening, NacosAddressMapper places, PollingInstances clients) {
+    LongPolls(ConfigWatcher listening, NacosAddressMapper places, PollingInstances clients, MemoryShare memory) {
         this.listening = listening;
         this.places = places;
         this.clients = clients;
+        this.memory = memory;
     }
 
     /**
@@ -47,6 +53,7 @@ final class LongPolls {
         if (has.isEmpty()) return CompletableFuture.completedFuture(List.of());
         Poll poll = new Poll(!hold.isZero(), has.size());
         List<Runnable> open = new ArrayList<>();
+        open.add(memory.reserve(has.size() * LISTEN_BYTES + HeapSizes.estimate(has.values()))::close);
         try {
             has.forEach((key, md5) -> {
                 Coordinate file = places.file(key);
@@ -59,7 +66,7 @@ final class LongPolls {
                     one.serves(NacosConfig.NOTHING);
                 }
             });
-        } catch (AttuneException e) {
+        } catch (RuntimeException e) {
             open.forEach(Runnable::run);
             throw e;
         }

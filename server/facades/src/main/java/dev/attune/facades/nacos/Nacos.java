@@ -70,7 +70,15 @@ public final class Nacos implements ForeignProtocol {
             http.facade(new Facade(name(), prefix, false, Credential.NONE, NacosErrors::rewriteAsResult));
         NacosRouter router = new NacosRouter(http, callers);
         PollingInstances polling = new PollingInstances(services, SILENT_MAX);
-        new NacosConfigRoutes(configs, new LongPolls(listening, places, polling), search).mount(router);
+        new NacosConfigRoutes(
+                        configs,
+                        new LongPolls(
+                                listening,
+                                places,
+                                polling,
+                                services.streams().memory().subscriptions()),
+                        search)
+                .mount(router);
         new NacosHistoryRoutes(files, configs).mount(router);
         new NacosLoginRoutes(Clock.systemUTC()).mount(router);
         new ConsoleRoutes(files, places, search, services.host().ready()).mount(router, http);

@@ -7,6 +7,8 @@ import dev.attune.http.HttpTimeouts;
 import dev.attune.http.Json;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.StreamingProtocol;
+import dev.attune.http.memory.Reservation;
+import dev.attune.http.memory.StalledClientMonitor;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -112,10 +114,13 @@ final class ConnectEventStreams implements StreamingProtocol {
         private final HttpServerRequest raw;
         private final Context loop = vertx.getOrCreateContext();
         private final AtomicBoolean writing = new AtomicBoolean();
+        private final Reservation queued = streams.memory().responses().reservation();
+        private final StalledClientMonitor stalls;
         private Runnable onRoom = () -> {};
 
         ResponseOutput(HttpServerRequest raw) {
             this.raw = raw;
+            this.stalls = StalledClientMonitor.forResponse(streams.memory().responses(), raw, queued::bytes);
         }
 
         @Override
@@ -128,7 +133,12 @@ final class ConnectEventStreams implements StreamingProtocol {
             writing.set(true);
             loop.runOnContext(next -> {
                 if (raw.response().ended() || raw.response().closed()) return;
-                raw.response().write(frame(MESSAGE, codec(raw).encode(message))).onComplete(written -> {
+                Buffer frame = frame(MESSAGE, codec(raw).encode(message));
+                queued.resize(frame.length());
+                stalls.start();
+                raw.response().write(frame).onComplete(written -> {
+                    queued.resize(0);
+                    stalls.recordProgress();
                     writing.set(false);
                     onRoom.run();
                 });

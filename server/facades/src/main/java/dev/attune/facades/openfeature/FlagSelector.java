@@ -9,6 +9,9 @@ import java.util.Set;
 
 /** Maps flagd's selectors to applications. */
 final class FlagSelector {
+    // Watches and caches retain selectors.
+    private static final int LENGTH_MAX = 256;
+
     private FlagSelector() {}
 
     /**
@@ -25,6 +28,9 @@ final class FlagSelector {
     /** Returns the sources to try. The first one that has a matching flag is served. */
     static List<Source> parse(String selector, String defaultApplication) {
         if (selector.isEmpty()) return List.of(new Source(defaultApplication, Set.of()));
+        if (selector.length() > LENGTH_MAX)
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT, "selector: too long (expected: <= " + LENGTH_MAX + " characters)");
         int equals = selector.indexOf('=');
         String key = equals < 0 ? "source" : selector.substring(0, equals);
         String value = selector.substring(equals + 1);

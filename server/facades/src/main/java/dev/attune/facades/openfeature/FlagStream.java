@@ -3,6 +3,7 @@ package dev.attune.facades.openfeature;
 import com.google.protobuf.Message;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import java.lang.ref.SoftReference;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a provider its current flags and then each change. A slow provider gets only the latest state. Thread-safe. */
@@ -13,6 +14,8 @@ final class FlagStream implements FlagFiles.Listener {
     // Guarded by this.
     private @Nullable Runnable closeWatch;
     private @Nullable FlagSet sent;
+    // Replaces sent while the client is stalled, because the memory budget counts only the latest file.
+    private @Nullable SoftReference<FlagSet> outdated;
     private @Nullable FlagSet pending;
     private boolean closed;
 
@@ -54,8 +57,12 @@ final class FlagStream implements FlagFiles.Listener {
 
     @Override
     public synchronized void changed(FlagSet flags, long revision) {
+        if (closed) return;
         pending = flags;
         flush();
+        if (pending == null || sent == null) return;
+        outdated = new SoftReference<>(sent);
+        sent = null;
     }
 
     @Override
@@ -67,8 +74,14 @@ final class FlagStream implements FlagFiles.Listener {
     synchronized void flush() {
         FlagSet current = pending;
         if (current == null || closed || !output.hasRoom()) return;
-        FlagSet previous = sent;
+        FlagSet previous = outdated == null ? sent : outdated.get();
         pending = null;
+        if (outdated != null && previous == null) {
+            output.fail(new AttuneException(
+                    ErrorCode.UNAVAILABLE, "The client reads flag changes too slowly. Connect again."));
+            return;
+        }
+        outdated = null;
         sent = current;
         output.send(encoder.encode(previous, current));
     }
@@ -83,6 +96,8 @@ final class FlagStream implements FlagFiles.Listener {
         synchronized (this) {
             if (closed) return;
             closed = true;
+            sent = null;
+            pending = null;
             started = closeWatch;
         }
         if (started != null) started.run();

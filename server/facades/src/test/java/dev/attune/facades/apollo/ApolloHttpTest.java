@@ -1,6 +1,7 @@
 package dev.attune.facades.apollo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -11,6 +12,7 @@ import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
 import dev.attune.http.Json;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -26,6 +28,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -445,5 +448,21 @@ final class ApolloHttpTest {
         assertThat(server.call("GET", all + "/db", "", publisher)).startsWith("200");
         assertThat(server.call("GET", all + "/db?extendInfo=true", "", publisher))
                 .startsWith("403");
+    }
+
+    @Test
+    void parkedPoll_reservesMemoryForEachNamespace() {
+        MemoryShare memory = server.streams.memory().subscriptions();
+        String known = IntStream.range(0, 60)
+                .mapToObj(i -> "{\"namespaceName\":\"n" + i + "\",\"notificationId\":-1}")
+                .collect(Collectors.joining(",", "[", "]"));
+        var poll = server.send(
+                "GET", "/notifications/v2?" + RunningFacade.form("appId", "many", "notifications", known), "");
+        await().until(() -> memory.used() > 48_000);
+
+        server.release("many", "n0.properties", "a=1");
+
+        assertThat(awaitNotification(poll)).isPositive();
+        await().until(() -> memory.used() < 48_000);
     }
 }

@@ -1,17 +1,27 @@
 package dev.attune.facades.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
+import dev.attune.centre.audit.Audit;
+import dev.attune.centre.keys.KeyService;
+import dev.attune.centre.keyspace.OneLease;
 import dev.attune.facades.RunningFacade;
+import dev.attune.facades.etcd.wire.LockRequest;
+import dev.attune.http.grpc.GrpcMethod;
+import dev.attune.http.grpc.ServerCall;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -174,5 +184,25 @@ final class EtcdGatewayTest {
     void observe_takesOneRequest() throws Exception {
         assertThat(post("/v3/election/observe", "{'name':'b25l'}".repeat(2))).contains("several requests");
         awaitWatches(0);
+    }
+
+    @Test
+    void lockAndCampaign_takeOneRequest() {
+        KeyService keys = new KeyService(etcd.keyspace, new OneLease(), new Audit(Clock.systemUTC()));
+        ServerCall call = (ServerCall) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ServerCall.class},
+                (proxy, method, arguments) -> RunningFacade.ADMIN);
+        for (EtcdStream each : new LockCalls(keys).streams()) {
+            if (each.kind() != EtcdStream.Kind.WAITING) continue;
+            byte[] request = LockRequest.newBuilder()
+                    .setName(ByteString.copyFromUtf8(each.path()))
+                    .build()
+                    .toByteArray();
+            GrpcMethod.Inbound inbound = each.start().apply(call);
+            inbound.message(request);
+            assertThatThrownBy(() -> inbound.message(request)).hasMessageContaining("several requests");
+            inbound.over();
+        }
     }
 }

@@ -1,12 +1,14 @@
 package dev.attune.facades.nacos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
 import dev.attune.http.Json;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -414,5 +418,20 @@ final class NacosHttpTest {
                     .doesNotContain("public");
             assertThat(nacos.call("GET", path + "absent", "")).startsWith("404");
         }
+    }
+
+    @Test
+    void parkedPoll_reservesMemoryForEachConfiguration() throws Exception {
+        MemoryShare memory = nacos.streams.memory().subscriptions();
+        String lines =
+                IntStream.range(0, 100).mapToObj(i -> i + ".txt\2orders\2\1").collect(Collectors.joining());
+        var poll = nacos.send(
+                "POST", LISTENER, RunningFacade.form("accessToken", "admin", "Listening-Configs", lines), FORM);
+        await().until(() -> memory.used() > 40_000);
+
+        publish("0.txt", "a");
+
+        assertThat(poll.join().body()).contains("0.txt");
+        await().until(() -> memory.used() < 40_000);
     }
 }

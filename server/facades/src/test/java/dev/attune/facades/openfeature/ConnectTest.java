@@ -108,4 +108,11 @@ final class ConnectTest {
             assertThat(readFrame(stream)).contains("configuration_change", "\"colour\":{\"type\":\"write\"}");
         }
     }
+
+    @Test
+    void longSelector_isRefused() throws Exception {
+        try (DataInputStream stream = openStream("reader", "flagSetId=" + "x".repeat(247))) {
+            assertThat(readFrame(stream)).contains("invalid_argument", "256 characters");
+        }
+    }
 }

@@ -16,6 +16,7 @@ import io.netty.util.concurrent.Ticker;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,24 @@ final class StalledClientMonitorTest {
 
         for (int second = 1; second <= 6; second++) advanceOneSecond();
         assertThat(channel.isOpen()).as("connected after it stopped reading").isFalse();
+    }
+
+    @Test
+    void floodOfSmallResponses_disconnectsOnlyTheClientThatDoesNotRead() {
+        MemoryShare memory = new MemoryShare("responses", () -> 100_000);
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter());
+        channel.unsafe().register(loop, channel.voidPromise());
+        StalledClientMonitor stalled = StalledClientMonitor.forConnection(memory, channel, () -> 0);
+        StalledClientMonitor reading = StalledClientMonitor.forConnection(memory, channel, () -> 0);
+
+        for (int i = 0; i < 10_000; i++) {
+            stalled.hold(new byte[2]);
+            Objects.requireNonNull(reading.hold(new byte[2])).run();
+        }
+        advanceOneSecond();
+
+        assertThat(memory.used()).isBetween(100_000L, 101_000L);
+        assertThat(channel.isOpen()).isFalse();
     }
 
     private void startResponseWhileOthersWaitForMemory() {

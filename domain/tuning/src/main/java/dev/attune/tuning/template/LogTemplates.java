@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,11 @@ public final class LogTemplates {
     private static final class Branch {
         final Map<String, Branch> children = new TreeMap<>();
         final List<Leaf> leaves = new ArrayList<>();
+        final @Nullable Branch parent;
+
+        Branch(@Nullable Branch parent) {
+            this.parent = parent;
+        }
     }
 
     private static final class Leaf {
@@ -85,7 +91,7 @@ public final class LogTemplates {
     }
 
     private Branch branch(List<String> tokens) {
-        Branch at = byLength.computeIfAbsent(tokens.size(), size -> new Branch());
+        Branch at = byLength.computeIfAbsent(tokens.size(), size -> new Branch(null));
         // The root and the length are two levels.
         for (int i = 0; i < Math.min(DEPTH - 2, tokens.size()); i++) {
             String word = tokens.get(i);
@@ -94,7 +100,8 @@ public final class LogTemplates {
             Branch next = at.children.get(key);
             if (next == null) {
                 if (at.children.size() >= CHILDREN_MAX - 1) key = LogTemplate.ANY;
-                next = at.children.computeIfAbsent(key, each -> new Branch());
+                Branch parent = at;
+                next = at.children.computeIfAbsent(key, each -> new Branch(parent));
             }
             at = next;
         }
@@ -122,30 +129,25 @@ public final class LogTemplates {
     }
 
     private LogTemplate create(Branch branch, List<String> tokens, long nowMillis) {
-        if (byId.size() >= templatesMax) {
-            Map.Entry<String, Leaf> oldest = byId.entrySet().iterator().next();
-            byId.remove(oldest.getKey());
-            bytes -= oldest.getValue().template.estimateBytes();
-            oldest.getValue().branch.leaves.remove(oldest.getValue());
-            prune(oldest.getValue().template.tokens());
-        }
+
         String text = String.join(" ", tokens);
         LogTemplate template = new LogTemplate(id(text), tokens, nowMillis, 1, List.of(text));
         Leaf leaf = new Leaf(branch, template);
         branch.leaves.add(leaf);
         bytes += template.estimateBytes();
-        byId.put(template.id(), leaf);
+        Leaf replaced = byId.put(template.id(), leaf);
+        if (replaced != null) detach(replaced);
+        if (byId.size() > templatesMax)
+            detach(Objects.requireNonNull(byId.remove(byId.keySet().iterator().next())));
         return template;
     }
 
-    /** Lets go of a length that no template has any more, so that the tree stays as small as its templates. */
-    private void prune(List<String> tokens) {
-        Branch branch = byLength.get(tokens.size());
-        if (branch != null && isEmpty(branch)) byLength.remove(tokens.size());
-    }
-
-    private static boolean isEmpty(Branch branch) {
-        return branch.leaves.isEmpty() && branch.children.values().stream().allMatch(LogTemplates::isEmpty);
+    /** Removes a template with the branches that lead to no other, so that the tree stays as small as its templates. */
+    private void detach(Leaf leaf) {
+        bytes -= leaf.template.estimateBytes();
+        leaf.branch.leaves.remove(leaf);
+        for (Branch at = leaf.branch; at != null && at.leaves.isEmpty() && at.children.isEmpty(); at = at.parent)
+            (at.parent == null ? byLength.values() : at.parent.children.values()).remove(at);
     }
 
     private String id(String text) {

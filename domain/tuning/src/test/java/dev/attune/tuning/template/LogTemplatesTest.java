@@ -24,6 +24,17 @@ class LogTemplatesTest {
     private final LogTemplates templates = new LogTemplates("shop/orders");
 
     @Test
+    void evictedTemplates_leaveNoBranchesBehind() {
+        LogTemplates few = new LogTemplates("orders", 3);
+        for (char first = 'g'; first <= 'z'; first++)
+            for (char second = 'g'; second <= 'z'; second++) few.add("word" + first + second + " has started", 0);
+
+        // With 99 branches left, further first words would share one template.
+        assertThat(few.add("alpha has started", 0).id())
+                .isNotEqualTo(few.add("omega has started", 0).id());
+    }
+
+    @Test
     void linesThatDifferInValues_shareATemplate() {
         String first =
                 templates.add("order 17 of ana@example.org took 38ms", NOW).id();

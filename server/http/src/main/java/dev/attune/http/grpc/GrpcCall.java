@@ -106,10 +106,20 @@ public final class GrpcCall implements ServerCall {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        Runnable release = stalls.hold(framed);
+        if (release == null) {
+            fail(memory.refusal());
+            return;
+        }
         boolean alone = waiting.getAndAdd(framed.length) == 0;
         spoke.set(true);
-        Future<Void> written = raw.response().write(BufferInternal.buffer(Unpooled.wrappedBuffer(framed)));
-        Runnable release = memory.hold(framed);
+        Future<Void> written;
+        try {
+            written = raw.response().write(BufferInternal.buffer(Unpooled.wrappedBuffer(framed)));
+        } catch (IllegalStateException ended) {
+            release.run();
+            throw ended;
+        }
         written.onComplete(done -> {
             release.run();
             stalls.recordProgress();

@@ -24,6 +24,8 @@ public final class MemoryShare {
     private static final int SMALL_RESERVE_DIVISOR = 4;
     private static final int OVERDRAFT_DIVISOR = 4;
     private static final int ALMOST_EMPTY_DIVISOR = 8;
+    // The objects that queue a message, however short it is.
+    private static final int MESSAGE_BYTES_MIN = 384;
     private static final Duration RECENTLY = Duration.ofSeconds(2);
 
     private final String name;
@@ -91,6 +93,11 @@ public final class MemoryShare {
     /** Returns whether others need the memory that is in use: they are waiting for it, or were refused recently. */
     synchronized boolean isContended() {
         return used() > limit() / ALMOST_EMPTY_DIVISOR && (hasWaiters() || refusedWithin(RECENTLY));
+    }
+
+    /** Returns whether small amounts alone exceed the limit. Small responses are never refused. */
+    synchronized boolean isFullOfSmallAmounts() {
+        return small > limit();
     }
 
     /** Returns an empty reservation. */
@@ -213,8 +220,9 @@ public final class MemoryShare {
     /** Counts an array that exists already, once however many hold it. The result releases it and must run exactly once. */
     public Runnable hold(byte[] array) {
         if (array.length <= SMALL_BYTES) {
-            resize(0, array.length, true);
-            return () -> resize(array.length, 0, true);
+            long bytes = Math.max(array.length, MESSAGE_BYTES_MIN);
+            resize(0, bytes, true);
+            return () -> resize(bytes, 0, true);
         }
         synchronized (this) {
             if (arrays.merge(array, 1, Integer::sum) == 1) large += array.length;

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,7 @@ public final class StalledClientMonitor {
     private static final int TIMEOUT_SECONDS = 5;
     // INTERNAL_ERROR, after which etcd's clients resume their watches.
     private static final int RESET_CODE = 2;
+    private static final int TOLERATED_MESSAGES = 64;
 
     private final MemoryShare memory;
     private final Channel channel;
@@ -29,6 +31,8 @@ public final class StalledClientMonitor {
     private final Runnable disconnect;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final AtomicInteger stalledSeconds = new AtomicInteger();
+    private final AtomicInteger queuedMessages = new AtomicInteger();
+    private final AtomicBoolean flooded = new AtomicBoolean();
 
     private StalledClientMonitor(MemoryShare memory, Channel channel, LongSupplier queuedBytes, Runnable disconnect) {
         this.memory = memory;
@@ -62,6 +66,26 @@ public final class StalledClientMonitor {
                 && scheduled.compareAndSet(false, true)) channel.eventLoop().schedule(this::check, 1, TimeUnit.SECONDS);
     }
 
+    /**
+     * Counts a message for the client until the result is run. A client can request small responses faster than a timeout would stop it.
+     * If those fill the share, this disconnects a client that has many of them queued, and returns null from then on.
+     */
+    public @Nullable Runnable hold(byte[] message) {
+        if (queuedMessages.get() > TOLERATED_MESSAGES
+                && memory.isFullOfSmallAmounts()
+                && flooded.compareAndSet(false, true)) {
+            memory.countRefusal();
+            eventLoop().execute(this::disconnect);
+        }
+        if (flooded.get()) return null;
+        queuedMessages.incrementAndGet();
+        Runnable release = memory.hold(message);
+        return () -> {
+            queuedMessages.decrementAndGet();
+            release.run();
+        };
+    }
+
     /** Records that the socket has taken some data. */
     public void recordProgress() {
         stalledSeconds.set(0);
@@ -69,6 +93,14 @@ public final class StalledClientMonitor {
 
     EventLoop eventLoop() {
         return channel.eventLoop();
+    }
+
+    private void disconnect() {
+        LOG.warn(
+                "event=stalled-client-disconnected address={} queuedBytes={}",
+                channel.remoteAddress(),
+                queuedBytes.getAsLong());
+        disconnect.run();
     }
 
     private void check() {
@@ -80,8 +112,7 @@ public final class StalledClientMonitor {
                 && channel.isOpen()
                 && stalledSeconds.incrementAndGet() > TIMEOUT_SECONDS
                 && memory.isContended()) {
-            LOG.warn("event=stalled-client-disconnected address={} queuedBytes={}", channel.remoteAddress(), queued);
-            disconnect.run();
+            disconnect();
             return;
         }
         scheduled.set(false);

@@ -59,9 +59,10 @@ final class FrameOutbox {
     }
 
     void add(byte[] head, byte[] body) {
-        if (closed) return;
+        Runnable release = closed ? null : stalls.hold(body);
+        if (release == null) return;
         waitingBytes.addAndGet((long) head.length + body.length);
-        queue.add(new Item(head, body, memory.hold(body)));
+        queue.add(new Item(head, body, release));
         if (closed) close();
         else schedule();
         stalls.start();

@@ -69,6 +69,7 @@ public final class RolloutNode implements Voters {
     // All below: lane only.
     private boolean settling;
     private boolean recordsChanged;
+    private boolean targetsChanged;
     private long guardBytes;
     private long memoryCounts;
     // Whether something has come that the coordinator rests on; what instances answer is none of it before it is
@@ -156,6 +157,7 @@ public final class RolloutNode implements Voters {
 
     private void tick() {
         if (watch == null || rollouts.isEmpty()) return;
+        if (targetsChanged) countMemory();
         if (!leads()) return;
         if (ticks++ % OBSERVE_TICKS == 0) controller.observe();
         moveSoon();
@@ -202,6 +204,7 @@ public final class RolloutNode implements Voters {
     }
 
     private void countMemory() {
+        targetsChanged = false;
         long recordBytes = rollouts.all().values().stream()
                 .mapToLong(RolloutSizes::estimate)
                 .sum();
@@ -274,6 +277,8 @@ public final class RolloutNode implements Voters {
             if (address instanceof RolloutKeys.Address.OfRecord) {
                 recordsChanged = true;
                 waiting.moved(address.rollout());
+            } else {
+                targetsChanged = true;
             }
             agent.changed(address);
         });

@@ -15,6 +15,8 @@ final class RolloutSizes {
     private static final int RECORD_BYTES = 2 << 10;
     private static final int FILE_BYTES = 220;
     private static final int TARGET_BYTES = 300;
+    // The stored reason and the instance's response, at up to two bytes per character.
+    private static final long REASON_WEIGHT = 4;
     private static final int GUARD_WEIGHT = 60;
     // The node's own, and those for the list of rollouts and for timelines.
     private static final int RECORD_COPIES = 3;
@@ -39,6 +41,9 @@ final class RolloutSizes {
 
     static long estimate(Rollout rollout) {
         return estimateRecord(rollout.record())
-                + (long) TARGET_BYTES * rollout.targets().size();
+                + rollout.targets().values().stream()
+                        .mapToLong(each -> TARGET_BYTES
+                                + REASON_WEIGHT * each.progress().reason().length())
+                        .sum();
     }
 }

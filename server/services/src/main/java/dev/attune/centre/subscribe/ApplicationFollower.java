@@ -52,10 +52,6 @@ final class ApplicationFollower {
     private static final long REST_NANOS_EACH = 50_000;
     private static final long REST_NANOS_MIN = 2_000_000;
     private static final long REST_NANOS_MAX = 250_000_000;
-    // Without members, until the state moves: the next client that polls gets what was made for the last.
-    private static final int VIEWS_KEPT = 16;
-    // The file names of a view are counted only while it has members.
-    private static final int NAMES_KEPT = 32;
 
     private final String environment;
     private final String application;
@@ -73,6 +69,7 @@ final class ApplicationFollower {
     private Set<String> applications = Set.of();
 
     private final Map<ViewKey, View> views = new LinkedHashMap<>();
+    private final IdleViews idleViews = new IdleViews();
     private final Set<Subscriber> everyone = new LinkedHashSet<>();
     /** Arrived, and not yet part of a load or barrier. */
     private List<Subscriber> arrived = new ArrayList<>();
@@ -205,8 +202,7 @@ final class ApplicationFollower {
             View view = views.get(subscriber.key);
             if (view == null) return;
             view.members.remove(subscriber);
-            if (view.members.isEmpty()
-                    && (views.size() > VIEWS_KEPT || view.key.files().size() > NAMES_KEPT)) views.remove(view.key);
+            if (view.members.isEmpty() && views.remove(view.key, view)) idleViews.add(view);
         });
     }
 
@@ -322,6 +318,8 @@ final class ApplicationFollower {
         if (subscriber.isClosed()) return;
         // It begins with the newest state; what the others are still to be told must not come behind it.
         tellAll();
+        View idle = idleViews.take(subscriber.key);
+        if (idle != null) views.put(idle.key, idle);
         View view = views.computeIfAbsent(
                 subscriber.key,
                 key -> new View(
@@ -449,6 +447,7 @@ final class ApplicationFollower {
     private void moved(long revision) {
         if (revision <= state.revision()) return;
         state.advance(revision);
+        idleViews.clear();
         views.values().removeIf(view -> view.members.isEmpty());
         views.values().forEach(View::stateMoved);
     }

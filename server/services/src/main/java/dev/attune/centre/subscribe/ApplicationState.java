@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class ApplicationState {
     // The entry of a file, its pointer, its maps and its cache slot.
     private static final int ENTRY_BYTES = 700;
+    private static final long IMPORT_BYTES = 120;
     private static final int RULES_WEIGHT = 4;
 
     private final String application;
@@ -69,7 +70,14 @@ final class ApplicationState {
 
         /** Estimates the memory of this entry, without the parsed releases. */
         long estimateBytes() {
+            long imports = releases.values().stream()
+                    .flatMap(each -> each.imports().stream())
+                    .mapToLong(name -> IMPORT_BYTES
+                            + name.application().length()
+                            + name.file().length())
+                    .sum();
             return ENTRY_BYTES
+                    + imports
                     + 2L * file.toString().length()
                     + (pointer == null ? 0 : (long) RULES_WEIGHT * pointer.measureRules());
         }

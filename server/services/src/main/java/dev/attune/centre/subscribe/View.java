@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 final class View {
     // Distinct revisions that reconnecting clients resume from, between two changes.
     private static final int RESUMES_MAX = 256;
+    private static final int RESUMES_PER_MEMBER = 8;
 
     final ViewKey key;
     private final Function<ConfigUpdate, SharedUpdate> shown;
@@ -78,7 +79,8 @@ final class View {
     }
 
     Optional<SharedUpdate> since(ApplicationState state, Subscriber member, long earlier) {
-        if (made.size() > RESUMES_MAX) stateMoved();
+        // Subscriptions are counted in the memory budget, so the number of entries follows theirs.
+        if (made.size() > Math.min(RESUMES_MAX, RESUMES_PER_MEMBER * (members.size() + 1))) stateMoved();
         Resume from = new Resume(state.selection(member.instance), earlier);
         return cached(from, () -> state.since(key, from.selection, from.earlier));
     }

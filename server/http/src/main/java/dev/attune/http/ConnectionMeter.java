@@ -14,9 +14,11 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.internal.http.WebSocketInternal;
 import io.vertx.core.net.impl.ConnectionBase;
+import io.vertx.core.net.impl.VertxHandler;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,7 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
 
     private final Reservation connection;
     private final Reservation requests;
+    private final PipelineMeter pipelined;
     // With HTTP/1, each request replaces the previous one.
     private final Map<Integer, Long> bytesByStream = new HashMap<>();
     private long requestBytes;
@@ -50,8 +53,9 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     // 0 unless the connection uses HTTP/2.
     private int streamBytes;
 
-    private ConnectionMeter(MemoryBudget memory, boolean tls) {
-        protocolBytes = tls ? TLS_BYTES : 0;
+    private ConnectionMeter(MemoryBudget memory, Channel channel) {
+        pipelined = new PipelineMeter(channel, memory.requests());
+        protocolBytes = channel.pipeline().get(SslHandler.class) != null ? TLS_BYTES : 0;
         connection = memory.connections().reservation();
         requests = memory.subscriptions().reservation();
     }
@@ -73,6 +77,7 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
         Channel channel = ((ConnectionBase) raw.connection()).channel();
         ConnectionMeter meter = find(channel, memory);
         Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
+        if (raw.version() != HttpVersion.HTTP_2) meter.pipelined.startRequest();
         if (http2 != null && meter.streamBytes == 0) {
             meter.streamBytes = HTTP2_STREAM_BYTES;
             http2.connection().addListener(meter);
@@ -107,7 +112,9 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     private static ConnectionMeter find(Channel channel, MemoryBudget memory) {
         ConnectionMeter known = channel.attr(KEY).get();
         if (known != null) return known;
-        ConnectionMeter meter = new ConnectionMeter(memory, channel.pipeline().get(SslHandler.class) != null);
+        ConnectionMeter meter = new ConnectionMeter(memory, channel);
+        ChannelHandlerContext http1 = channel.pipeline().context(VertxHandler.class);
+        if (http1 != null) channel.pipeline().addBefore(http1.name(), null, meter.pipelined);
         channel.attr(KEY).set(meter);
         channel.closeFuture().addListener(closed -> {
             meter.connection.close();

@@ -11,6 +11,8 @@ import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
@@ -327,6 +329,38 @@ class RequestMemoryTest {
                 .toList();
         fixed.forEach(each -> each.reservation().resize(each.limit()));
         assertThat(fixed.stream().mapToLong(MemoryShare::used).sum()).isBetween(399L << 20, 404L << 20);
+    }
+
+    @Test
+    void pipelinedRequests_areCounted_andCloseTheConnectionWhenTheyDoNotFit() throws IOException {
+        running.budgetBytes.set(100_000_000);
+        running.table.add(Route.get("/never", Permission.PUBLIC, "never", request -> new CompletableFuture<>()));
+        String requests = "GET /never HTTP/1.1\nHost: h\n\n".repeat(40);
+        try (Wire first = running.connect();
+                Wire second = running.connect();
+                Reservation others = memory.requests().reservation()) {
+            first.send(requests);
+            await().until(() -> memory.requests().used() == 31 << 10);
+
+            others.resize(memory.requests().limit() / 2);
+            second.send(requests);
+
+            await().until(() -> memory.requests().refused() == 1);
+        }
+    }
+
+    @Test
+    void pingsOfAClientThatDoesNotRead_closeItsConnection() {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        channel.pipeline().addLast(new PipelineMeter(channel, memory.requests()));
+        for (int i = 0; i < 1_000; i++) channel.writeInbound(new PingWebSocketFrame());
+        assertThat(channel.isOpen()).isTrue();
+
+        channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
+        for (int i = 0; i < 1_000 && channel.isOpen(); i++) channel.writeInbound(new PingWebSocketFrame());
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(memory.requests().used()).isZero();
     }
 
     @Test

@@ -18,17 +18,22 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
                 return CompletableFuture.completedFuture(new Reading(received.isFiring(name) ? 1 : 0, 1, 0, ""));
             return prometheus.listAlertRules(scope.environment()).thenCompose(rules -> {
                 if (rules.names().contains(name)) return readUnsent(scope, name);
-                Set<String> names = new TreeSet<>(rules.names());
-                names.addAll(received.known());
-                return CompletableFuture.completedFuture(new Reading(
-                        Double.NaN,
-                        0,
-                        0,
-                        "Alertmanager has never sent the alert " + name + " for " + scope + ", and "
-                                + (rules.problem().isEmpty() ? "Prometheus has no such rule" : rules.problem())
-                                + NearestNames.suggest(name, names)));
+                // Read again, so that a poll does not retain the alerts while it waits for Prometheus.
+                return alerts.read(scope).thenApply(current -> describeUnknown(scope, name, rules, current));
             });
         });
+    }
+
+    private static Reading describeUnknown(SignalScope scope, String name, AlertRules rules, FiringAlerts received) {
+        Set<String> names = new TreeSet<>(rules.names());
+        names.addAll(received.known());
+        return new Reading(
+                Double.NaN,
+                0,
+                0,
+                "Alertmanager has never sent the alert " + name + " for " + scope + ", and "
+                        + (rules.problem().isEmpty() ? "Prometheus has no such rule" : rules.problem())
+                        + NearestNames.suggest(name, names));
     }
 
     /** The route of an alert that has never arrived may be broken, so it is quiet only if Prometheus says so. */

@@ -195,7 +195,9 @@ final class AppSignals {
     }
 
     synchronized void shrinkBy(long bytes, long nowMillis) {
-        store.shrinkTo(store.bytes() - bytes, nowMillis);
+        long versionBytes = deployments.bytes();
+        deployments.shrinkTo(versionBytes - bytes);
+        store.shrinkTo(store.bytes() - bytes + versionBytes - deployments.bytes(), nowMillis);
     }
 
     long heardMillis() {

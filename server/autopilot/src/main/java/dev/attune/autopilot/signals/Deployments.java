@@ -3,9 +3,12 @@ package dev.attune.autopilot.signals;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -17,6 +20,7 @@ final class Deployments {
     private static final int INSTANCES_MAX = 2_000;
     private static final int KEPT_MAX = 32;
     private static final int ENTRY_BYTES = 150;
+    private static final int FORGOTTEN_VERSIONS = 8;
 
     /** Who begins to listen hears every version for the first time. */
     private static final long WARM_MILLIS = 60_000;
@@ -25,6 +29,8 @@ final class Deployments {
     // By door: two ways of one instance may name the same version differently.
     private final Map<String, Map<String, String>> versions = new TreeMap<>();
     private final Deque<Deployment> newest = new ArrayDeque<>();
+    // The versions of forgotten instances, which are not new when those instances report again.
+    private final Set<String> forgotten = new LinkedHashSet<>();
     private int entryLengthMax;
 
     /** What was deployed, in words. */
@@ -46,7 +52,8 @@ final class Deployments {
         Map<String, String> known = versions.computeIfAbsent(door, none -> new LinkedHashMap<>(16, 0.75f, true));
         String before = known.get(instance);
         if (version.equals(before)) return;
-        boolean isFirst = before == null && !known.isEmpty() && !known.containsValue(version);
+        boolean isFirst =
+                before == null && !known.isEmpty() && !known.containsValue(version) && !forgotten.contains(version);
         known.put(instance, version);
         entryLengthMax = Math.max(entryLengthMax, instance.length() + version.length());
         if (known.size() > INSTANCES_MAX) known.remove(known.keySet().iterator().next());
@@ -64,8 +71,12 @@ final class Deployments {
     /** Forgets the least recently seen instances. One per protocol stays, so that a new version is still noticed. */
     void shrinkTo(long bytesMax) {
         for (Map<String, String> known : versions.values())
-            while (known.size() > 1 && bytes() > bytesMax)
-                known.remove(known.keySet().iterator().next());
+            while (known.size() > 1 && bytes() > bytesMax) {
+                forgotten.add(Objects.requireNonNull(
+                        known.remove(known.keySet().iterator().next())));
+                if (forgotten.size() > FORGOTTEN_VERSIONS)
+                    forgotten.remove(forgotten.iterator().next());
+            }
     }
 
     /** Somebody says that a version is being deployed. */

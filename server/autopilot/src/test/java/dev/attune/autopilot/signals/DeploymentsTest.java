@@ -11,6 +11,17 @@ final class DeploymentsTest {
     private final Deployments deployments = new Deployments(NOW);
 
     @Test
+    void forgottenInstance_isNoDeploymentWhenItReportsAgain() {
+        Deployments few = new Deployments(0);
+        for (int i = 0; i < 6; i++) {
+            few.heard("otlp", "i" + i % 2, "v" + i % 2, i < 2 ? 0 : 100_000);
+            few.shrinkTo(0);
+        }
+
+        assertThat(few.newest()).isEmpty();
+    }
+
+    @Test
     void versionsHeardAtFirst_areNoDeployments() {
         deployments.heard("sdk", "i1", "1", NOW);
         deployments.heard("sdk", "i2", "2", NOW + 59_999);

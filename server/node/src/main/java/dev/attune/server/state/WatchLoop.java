@@ -7,6 +7,7 @@ import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -24,6 +25,7 @@ public final class WatchLoop implements AutoCloseable {
 
     // More would keep the writers of a batch waiting for their answers.
     private static final int TOLD_AT_ONCE_MAX = 64;
+    private static final int REQUESTS_PER_STEP = 20_000;
 
     private final StateHost host;
     private final ReentrantLock stepping = new ReentrantLock();
@@ -106,6 +108,15 @@ public final class WatchLoop implements AutoCloseable {
         if (!stepping.isHeldByCurrentThread()) signal();
     }
 
+    /** A client can repeat a request for all its watches faster than the loop handles it. */
+    private void queueOnce(AtomicBoolean queued, Runnable request) {
+        if (!queued.compareAndSet(false, true)) return;
+        wish(() -> {
+            queued.set(false);
+            request.run();
+        });
+    }
+
     private void run() {
         long lastProgress = System.nanoTime();
         try {
@@ -134,7 +145,8 @@ public final class WatchLoop implements AutoCloseable {
     }
 
     private void runWishes() {
-        for (Runnable wish = wishes.poll(); wish != null; wish = wishes.poll()) wish.run();
+        for (int i = 0; i < REQUESTS_PER_STEP && !wishes.isEmpty(); i++)
+            wishes.remove().run();
     }
 
     private boolean step() {
@@ -172,11 +184,13 @@ public final class WatchLoop implements AutoCloseable {
     public final class Handle implements Keyspace.Watch {
         // Written and read within steps only.
         private long id;
+        private final AtomicBoolean resumeQueued = new AtomicBoolean();
+        private final AtomicBoolean progressQueued = new AtomicBoolean();
         private volatile boolean closed;
 
         @Override
         public void resume() {
-            wish(() -> hub.resume(id));
+            queueOnce(resumeQueued, () -> hub.resume(id));
         }
 
         public boolean closed() {
@@ -190,7 +204,7 @@ public final class WatchLoop implements AutoCloseable {
 
         @Override
         public void requestProgress() {
-            wish(() -> hub.requestProgress(id));
+            queueOnce(progressQueued, () -> hub.requestProgress(id));
         }
 
         @Override

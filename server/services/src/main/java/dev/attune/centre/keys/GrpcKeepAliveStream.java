@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import dev.attune.http.Problems;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.ArrayDeque;
@@ -14,12 +15,14 @@ import java.util.function.ToLongFunction;
 /** Keeps leases alive, one question at a time, so that answers come in order and little is ever under way. */
 public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
     private static final int WAITING_MAX = 1_000;
+    private static final int WAITING_BYTES = 32;
 
     private final ServerCall call;
     private final KeyService keys;
     private final ToLongFunction<byte[]> lease;
     private final Answer answer;
     private final ArrayDeque<Long> waiting = new ArrayDeque<>();
+    private final Reservation held;
     private boolean busy;
     private boolean complete;
 
@@ -34,6 +37,7 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
     public GrpcKeepAliveStream(ServerCall call, KeyService keys, ToLongFunction<byte[]> lease, Answer answer) {
         this.call = call;
         this.keys = keys;
+        this.held = keys.memory().requests().reservation();
         this.lease = lease;
         this.answer = answer;
     }
@@ -48,6 +52,7 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
     public synchronized void message(byte[] bytes) {
         if (waiting.size() >= WAITING_MAX)
             throw new AttuneException(ErrorCode.OVERLOADED, "questions waiting: more than " + WAITING_MAX);
+        held.require((long) waiting.size() * WAITING_BYTES);
         waiting.add(lease.applyAsLong(bytes));
         next();
     }
@@ -61,12 +66,14 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
     @Override
     public synchronized void over() {
         waiting.clear();
+        held.close();
     }
 
     private void next() {
         if (busy) return;
         Long id = waiting.poll();
         if (id == null) {
+            held.resize(0);
             if (complete) call.finish();
             return;
         }

@@ -7,7 +7,6 @@ import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.LeaseTracker;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.Bytes;
 import dev.attune.model.RequestId;
 import dev.attune.model.config.FreeText;
@@ -41,14 +40,14 @@ public final class KeyService {
     private final Keyspace keyspace;
     private final LeaseTracker leases;
     private final RecordedWrites writes;
-    private final MemoryShare watchMemory;
+    private final MemoryBudget memory;
 
     public KeyService(Keyspace keyspace, LeaseTracker leases, Audit audit) {
         this(keyspace, leases, audit, MemoryBudget.ofHeap());
     }
 
     public KeyService(Keyspace keyspace, LeaseTracker leases, Audit audit, MemoryBudget memory) {
-        this.watchMemory = memory.subscriptions();
+        this.memory = memory;
         this.keyspace = keyspace;
         this.leases = leases;
         this.writes = new RecordedWrites(keyspace, audit);
@@ -90,7 +89,7 @@ public final class KeyService {
         caller.require(Permission.READ_KEYS);
         WatchSpec confined = spec.within(UserKeys.range(spec.range()));
         KeyAccessChecker.require(caller, confined.range(), false);
-        return CountedWatch.admit(keyspace, confined, watchMemory);
+        return CountedWatch.admit(keyspace, confined, memory.subscriptions());
     }
 
     /** Forgets history before a revision. */
@@ -130,7 +129,7 @@ public final class KeyService {
     public Function<WatchSink, Keyspace.Watch> watchLeaseDescriptions(
             Principal caller, long leaseId, long startRevision) {
         WatchSpec spec = WatchSpec.of(selectDescriptions(caller, leaseId), startRevision);
-        return CountedWatch.admit(keyspace, spec, watchMemory);
+        return CountedWatch.admit(keyspace, spec, memory.subscriptions());
     }
 
     private static KeyRange selectDescriptions(Principal caller, long leaseId) {
@@ -197,5 +196,9 @@ public final class KeyService {
     public CompletableFuture<Long> revision(Principal caller) {
         caller.require(Permission.READ_KEYS);
         return keyspace.read(NO_KEYS, ReadLevel.STALE).thenApply(CommandResult::revision);
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 }

@@ -35,6 +35,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,7 @@ public final class RolloutNode implements Voters {
     private static final String ROOT = "rollout/";
     private static final long TICK_MILLIS = 100;
     private static final int OBSERVE_TICKS = 10;
+    private static final int TOLERATED_RESPONSES = 16;
     private static final long FOLLOW_RETRY_MILLIS = 500;
 
     private final Keyspace keyspace;
@@ -60,6 +62,7 @@ public final class RolloutNode implements Voters {
     private final ScheduledExecutorService timer;
     private final BooleanSupplier leading;
     private final RolloutMetrics meters;
+    private final MemoryShare memory;
     private final Reservation held;
     private final ActiveRollouts rollouts = new ActiveRollouts();
     private final RolloutAgent agent;
@@ -102,6 +105,7 @@ public final class RolloutNode implements Voters {
         this.timer = given.timer();
         this.leading = given.leading();
         this.meters = meters;
+        this.memory = given.memory();
         this.held = given.memory().reservation();
         this.lane = new OrderedExecutor(given.workers(), this::failed);
         this.agent = new RolloutAgent(rollouts, reads, given.clock(), lane, this::later, this::settleSoon, meters);
@@ -131,9 +135,19 @@ public final class RolloutNode implements Voters {
             if (!rollouts.isEmpty()) settleSoon();
         });
         return new Seat() {
+            private final AtomicInteger queued = new AtomicInteger();
+
             @Override
             public void answered(Answer answer) {
+                Reservation counted = memory.reservation();
+                long bytes = RolloutSizes.estimateResponse(answer);
+                // An instance that floods the node is treated as if it had not responded.
+                if (queued.get() > TOLERATED_RESPONSES && !memory.admitOptional(bytes)) return;
+                counted.resize(bytes);
+                queued.incrementAndGet();
                 lane.execute(() -> {
+                    queued.decrementAndGet();
+                    counted.close();
                     agent.answered(id, answer);
                     settleSoon();
                 });

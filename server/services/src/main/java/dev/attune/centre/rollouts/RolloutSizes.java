@@ -2,6 +2,7 @@ package dev.attune.centre.rollouts;
 
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
@@ -37,6 +38,10 @@ final class RolloutSizes {
                 .map(each -> KeyRange.key(RolloutKeys.guards(each.environment(), each.number())))
                 .toList();
         return keyspace.measure(guards).thenApply(stored -> stored * GUARD_WEIGHT);
+    }
+
+    static long estimateResponse(Answer response) {
+        return TARGET_BYTES + 2L * response.reason().length();
     }
 
     static long estimate(Rollout rollout) {

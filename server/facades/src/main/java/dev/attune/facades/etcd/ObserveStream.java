@@ -5,6 +5,7 @@ import dev.attune.facades.etcd.wire.LeaderRequest;
 import dev.attune.facades.etcd.wire.LeaderResponse;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Tells who leads, and whenever somebody else does or the leader says something new. */
@@ -12,6 +13,7 @@ final class ObserveStream implements GrpcMethod.Inbound {
     private final ServerCall call;
     private final KeyService keys;
     private volatile @Nullable LockQueue turns;
+    private final AtomicReference<@Nullable Runnable> paused = new AtomicReference<>();
 
     ObserveStream(ServerCall call, KeyService keys) {
         this.call = call;
@@ -24,6 +26,7 @@ final class ObserveStream implements GrpcMethod.Inbound {
         LeaderRequest asked = GrpcMethod.parse(LeaderRequest.parser(), bytes);
         LockQueue found = new LockQueue(keys, call.principal(), RequestMapper.bytes(asked.getName()));
         turns = found;
+        call.onRoom(this::resume);
         look(found, 0);
     }
 
@@ -33,7 +36,15 @@ final class ObserveStream implements GrpcMethod.Inbound {
                 .thenAccept(done -> {
                     LeaderResponse leader = LockCalls.leader(done);
                     long changed = leader.getKv().getModRevision();
-                    if (leader.hasKv() && changed != told) call.send(leader);
+                    if (leader.hasKv() && changed != told) {
+                        // A slow client gets the newest leader when it has caught up.
+                        if (!call.hasRoom()) {
+                            paused.set(() -> look(at, told));
+                            resume();
+                            return;
+                        }
+                        call.send(leader);
+                    }
                     at.change(done.revision() + 1).whenComplete((next, failure) -> {
                         if (failure != null) call.fail(failure);
                         else if (!at.hasLeft()) look(at, changed);
@@ -44,11 +55,17 @@ final class ObserveStream implements GrpcMethod.Inbound {
                 });
     }
 
+    private void resume() {
+        Runnable next = call.hasRoom() ? paused.getAndSet(null) : null;
+        if (next != null) next.run();
+    }
+
     @Override
     public void complete() {}
 
     @Override
     public void over() {
+        paused.set(null);
         LockQueue at = turns;
         if (at != null) at.leave();
     }

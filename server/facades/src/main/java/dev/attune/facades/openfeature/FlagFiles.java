@@ -4,6 +4,7 @@ import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ListedInstance;
 import dev.attune.facades.PollingInstances;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -18,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Reads and watches the flags that a caller's selector matches, and lists the caller as an instance. Thread-safe; never blocks. */
 final class FlagFiles {
+    // In addition to the subscription, which a file that the caller may not read does not have.
+    private static final int WATCH_BYTES = 1 << 10;
     private static final String FILE = FlagFileValidator.FILE;
 
     private final Options options;
@@ -25,6 +28,7 @@ final class FlagFiles {
     private final PollingInstances polling;
 
     private final FlagCache cache;
+    private final MemoryShare watches;
 
     /** The options of the compatibility API. */
     record Options(String environment, String defaultApplication, Bucketing bucketing) {}
@@ -36,9 +40,9 @@ final class FlagFiles {
         void failed(AttuneException cause);
     }
 
-    FlagFiles(Options options, FollowedFiles files, PollingInstances polling, MemoryShare memory) {
-
-        this.cache = new FlagCache(options.bucketing, memory);
+    FlagFiles(Options options, FollowedFiles files, PollingInstances polling, MemoryBudget memory) {
+        this.watches = memory.subscriptions();
+        this.cache = new FlagCache(options.bucketing, memory.files());
         this.options = options;
         this.files = files;
         this.polling = polling;
@@ -80,6 +84,7 @@ final class FlagFiles {
     Runnable watch(FlagCaller caller, Listener listener) {
         Watch watch = new Watch(caller, listener);
         List<Runnable> closers = new ArrayList<>();
+        closers.add(watches.reserve(WATCH_BYTES)::close);
         Runnable close = () -> {
             closers.forEach(Runnable::run);
             watch.close();

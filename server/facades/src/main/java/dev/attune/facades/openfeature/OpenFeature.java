@@ -55,7 +55,7 @@ public final class OpenFeature implements ForeignProtocol {
                         Bucketing.parse(settings.getOrDefault(Bucketing.SETTING, ""))),
                 new FollowedFiles(services.subscriptions()),
                 new PollingInstances(services, SILENT_MAX),
-                services.streams().memory().files());
+                services.streams().memory());
         CorsPolicy cors = CorsPolicy.parse(ORIGINS, settings.getOrDefault(ORIGINS, ""));
 
         RouteTable ofrep = createTable(OfrepRoutes::rewriteError).cors(cors);

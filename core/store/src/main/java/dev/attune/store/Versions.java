@@ -140,8 +140,10 @@ final class Versions {
         boolean live = history != null && history.live();
         long create = live && history != null ? history.createRevision() : at;
         long version = live && history != null ? history.version() + 1 : 1;
-        leases.move(key, live && history != null ? history.leaseId() : 0, leaseId);
-        write(new KeyValue(history == null ? key : history.key(), value, create, at, version, leaseId));
+        // The lease shares the key of the index, where its memory is counted.
+        Bytes indexed = history == null ? key : history.key();
+        leases.move(indexed, live && history != null ? history.leaseId() : 0, leaseId);
+        write(new KeyValue(indexed, value, create, at, version, leaseId));
     }
 
     /** Deletes a key that lives. */
@@ -214,7 +216,10 @@ final class Versions {
         hash.add(at, sub, record.unsafeArray(), record.size());
         storedBytes += record.size();
         KeyHistory history = index.get(change.key());
-        leases.move(change.key(), history == null ? 0 : history.leaseId(), change.leaseId());
+        leases.move(
+                history == null ? change.key() : history.key(),
+                history == null ? 0 : history.leaseId(),
+                change.leaseId());
         index.append(
                 change.key(),
                 at,

@@ -140,7 +140,8 @@ final class WatchHistory {
                 if (!view.key().range().contains(change.key()) || !view.wants(change)) continue;
                 Event event = event(store.versions(), change, view.key().previous());
                 long size = ResultMeter.sizeOf(event.previous());
-                examined += (int) (size / BYTES_PER_CHANGE);
+                // Each view gets its own message, which retains an encoded copy of the change.
+                examined += (int) ((size + ResultMeter.sizeOf(change)) / BYTES_PER_CHANGE);
                 previousBytes += size;
                 if (previousBytes > REVISION_BYTES_MAX) return new Backlog(from, each.revision() - 1, parts);
                 events.add(event);

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class WatchHub {
     // How many changes and deliveries one step does for watchers that catch up.
     private static final int STEP_WORK_MAX = 8192;
+    // Each view collects its own list of a revision's events. Above this total, views read the revision in turns.
+    private static final int MATCHES_PER_REVISION = 1 << 20;
+    private static final int ENDED_BYTES_KEPT = 1 << 20;
+    private static final int WATCHER_BYTES = 800;
 
     private final Store store;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
@@ -39,6 +43,7 @@ public final class WatchHub {
     private final long messageBytesMax;
     private @Nullable LargeRevision large;
     private long lastId;
+    private long endedBytes;
     // Invariant: every synced watcher was offered everything up to it.
     private long dispatched;
 
@@ -177,12 +182,14 @@ public final class WatchHub {
         List<WatchView> touched = new ArrayList<>();
         Set<WatchView> deferred = new LinkedHashSet<>();
         long[] previousBytes = {0};
+        long[] matches = {0};
         for (KeyValue change : revision.changes()) {
             @Nullable Event[] made = new Event[2];
             index.forEach(change.key(), view -> {
                 if (view.synced().isEmpty() || !view.wants(change)) return;
                 int form = view.key().previous() ? 1 : 0;
-                if (form == 1 && previousBytes[0] > WatchHistory.REVISION_BYTES_MAX) {
+                if (++matches[0] > MATCHES_PER_REVISION
+                        || (form == 1 && previousBytes[0] > WatchHistory.REVISION_BYTES_MAX)) {
                     deferred.add(view);
                     return;
                 }
@@ -356,9 +363,20 @@ public final class WatchHub {
         catchingUp.addLast(watcher);
     }
 
+    /** An ended watcher stays queued until its turn. Searching the queue for each one would be too slow. */
+    private void dropEndedWatchers(Watcher ended) {
+        endedBytes += (long) WATCHER_BYTES
+                + ended.view.key().range().start().size()
+                + ended.view.key().range().end().size();
+        if (endedBytes <= ENDED_BYTES_KEPT) return;
+        catchingUp.removeIf(each -> each.state == State.ENDED);
+        endedBytes = 0;
+    }
+
     private void end(Watcher watcher) {
         if (watcher.state == State.SYNCED) watcher.view.removeSynced(watcher);
         watcher.state = State.ENDED;
+        dropEndedWatchers(watcher);
         watchers.remove(watcher.id);
         awaitingProgress.remove(watcher);
         if (watcher.view.count(-1) > 0) return;

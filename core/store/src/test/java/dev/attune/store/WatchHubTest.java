@@ -180,6 +180,38 @@ final class WatchHubTest {
         assertThat(sink.messages.get(1)).isEqualTo(new WatchMessage.Progress(2));
     }
 
+    @Test
+    void manyOverlappingWatches_getALargeDeleteInTurns() {
+        for (int i = 0; i < 1_100; i++) put("a" + i, "");
+        drain();
+        int[] events = new int[1_000];
+        for (int i = 0; i < events.length; i++) {
+            int watch = i;
+            hub.open(WatchSpec.of(new KeyRange(A, Bytes.utf8("b" + i)), 0), message -> {
+                events[watch] += ((WatchEvents) message).events().size();
+                return true;
+            });
+        }
+
+        apply(new Operation.Delete(KeyRange.prefix(A), false));
+
+        assertThat(hub.advance()).as("more to deliver").isTrue();
+        drain();
+        assertThat(events).containsOnly(1_100);
+    }
+
+    @Test
+    void manyWatchesOfARecentLargeValue_catchUpInTurns() {
+        put("a", "x".repeat(100_000));
+        for (int i = 0; i < 200; i++) hub.open(WatchSpec.of(new KeyRange(A, Bytes.utf8("b" + i)), 2), new Sink(1));
+
+        hub.advance();
+
+        assertThat(hub.behindCount()).isGreaterThan(100);
+        drain();
+        assertThat(hub.behindCount()).isZero();
+    }
+
     private void put(String key, String value) {
         apply(Operation.Put.of(Bytes.utf8(key), Bytes.utf8(value)));
     }

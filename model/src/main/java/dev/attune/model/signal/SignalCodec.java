@@ -71,7 +71,7 @@ public final class SignalCodec {
 
     /** Reads what {@link #writeLabels} wrote. */
     public static SortedMap<String, String> readLabels(Decoder in) {
-        int count = count(in, 2, LABELS_MAX);
+        int count = in.addObjects(count(in, 2, LABELS_MAX));
         SortedMap<String, String> labels = new TreeMap<>();
         for (int i = 0; i < count; i++) labels.put(in.text(), in.text());
         return labels;

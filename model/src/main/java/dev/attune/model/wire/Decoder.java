@@ -15,6 +15,8 @@ public final class Decoder {
     private final byte[] buffer;
     private final int end;
     private int position;
+    private long objects;
+    private long objectsMax = Long.MAX_VALUE;
 
     public Decoder(byte[] buffer) {
         this(buffer, 0, buffer.length);
@@ -146,5 +148,19 @@ public final class Decoder {
     private void require(int length) {
         if (remaining() < length)
             throw new MalformedException("bytes left: " + remaining() + " (expected: >= " + length + ")");
+    }
+
+    /** Limits the total of {@link #addObjects}, and returns this decoder. */
+    public Decoder limitObjects(int max) {
+        objectsMax = max;
+        return this;
+    }
+
+    /** Counts elements that take many times their encoded size, before they are allocated. Returns the count. */
+    public int addObjects(int count) {
+        objects += count;
+        if (objects > objectsMax)
+            throw new MalformedException("operations or labels: more than " + objectsMax + " in one request");
+        return count;
     }
 }

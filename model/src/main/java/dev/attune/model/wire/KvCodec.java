@@ -240,7 +240,7 @@ public final class KvCodec {
     }
 
     private static <T> List<T> list(Decoder in, int bytesEach, Function<Decoder, T> read) {
-        int count = in.count(bytesEach);
+        int count = in.addObjects(in.count(bytesEach));
         List<T> all = new ArrayList<>(count);
         for (int i = 0; i < count; i++) all.add(read.apply(in));
         return all;

@@ -11,6 +11,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
+import java.util.Collections;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -54,6 +55,20 @@ class KvCodecTest {
             Decoder in = new Decoder(whole, 0, length);
             assertThatThrownBy(() -> KvCodec.readOperation(in)).isInstanceOf(MalformedException.class);
         }
+    }
+
+    @Test
+    void nestedOperations_countTowardsTheLimitOfTheDecoder() {
+        Operation inner =
+                new Operation.Txn(List.of(), Collections.nCopies(9, Operation.Delete.of(Bytes.utf8("a"))), List.of());
+        Operation outer = new Operation.Txn(List.of(), Collections.nCopies(10, inner), List.of());
+        Encoder out = new Encoder();
+        KvCodec.write(out, outer);
+
+        assertThat(KvCodec.readOperation(new Decoder(out.toArray()).limitObjects(100)))
+                .isEqualTo(outer);
+        assertThatThrownBy(() -> KvCodec.readOperation(new Decoder(out.toArray()).limitObjects(99)))
+                .hasMessageContaining("more than 99");
     }
 
     @Test

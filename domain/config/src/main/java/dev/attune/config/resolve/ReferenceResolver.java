@@ -243,7 +243,9 @@ public final class ReferenceResolver {
                 .reportMemoryTo(limit::count)
                 .resolve(value)
                 .text();
-        if (bound.length() > VALUE_MAX) throw place("${" + name).invalid("reference: its value is too long");
+        if (bound.length() > VALUE_MAX)
+            throw place("${" + name)
+                    .invalid("reference: its value is too long (expected: <= " + VALUE_MAX + " characters)");
         limit.countText(uses * bound.length());
         foreign.put(name, bound);
     }

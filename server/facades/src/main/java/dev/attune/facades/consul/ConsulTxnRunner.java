@@ -85,7 +85,11 @@ final class ConsulTxnRunner {
             TxnEvaluator evaluated = TxnEvaluator.evaluate(steps, entries, states, TxnEvaluator.UNCOMMITTED);
             List<Operation> writes = evaluated.toOperations();
             if (writes.isEmpty()) return CompletableFuture.completedFuture(Optional.of(evaluated.toOutcome(revision)));
-            return commit(caller, steps, entries, writes);
+            // The values that were read stay in memory until the commit ends.
+            long bytes = entries.values().stream()
+                    .mapToLong(each -> each.stored().value().size())
+                    .sum();
+            return keys.memory().parsing().during(bytes, () -> commit(caller, steps, entries, writes));
         });
     }
 

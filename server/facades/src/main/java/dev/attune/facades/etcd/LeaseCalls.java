@@ -94,7 +94,8 @@ final class LeaseCalls {
                         return answer.setTTL(-1);
                     }
                     answer.setTTL(lease.remainingMillis() / 1_000).setGrantedTTL(lease.ttlMillis() / 1_000);
-                    if (asked.getKeys()) for (Bytes each : lease.keys()) answer.addKeys(ResponseMapper.string(each));
+                    if (asked.getKeys())
+                        for (Bytes each : keys.listKeys(lease)) answer.addKeys(ResponseMapper.string(each));
                     return answer;
                 })
                 .thenCompose(told -> headed(caller, revision -> told.setHeader(ResponseMapper.header(revision))

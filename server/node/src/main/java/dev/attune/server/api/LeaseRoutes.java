@@ -75,7 +75,9 @@ public final class LeaseRoutes implements Routes {
                                 Long.toString(lease.id()),
                                 lease.ttlMillis(),
                                 lease.remainingMillis(),
-                                lease.keys().stream().map(KvJson::toLeaseKey).toList())));
+                                keys.listKeys(lease).stream()
+                                        .map(KvJson::toLeaseKey)
+                                        .toList())));
     }
 
     private CompletableFuture<Reply> keepAlive(Request request) {

@@ -59,6 +59,8 @@ public final class ReplicatedKeyspace implements Keyspace {
     private static final long RETRY_MILLIS = 10;
     private static final long START_RETRY_MILLIS = 1_000;
 
+    private static final int ELEMENT_BYTES = 100;
+
     private final StateHost host;
     private final ReplicatedLog log;
     private final PeerCalls peers;
@@ -135,7 +137,8 @@ public final class ReplicatedKeyspace implements Keyspace {
                     return CompletableFuture.supplyAsync(() -> outcome.complete(result(answer)), LargeWork::execute)
                             .thenApply(done -> answer);
                 });
-        admit(command, encoded.length, MemoryBudget.JSON_WEIGHT, propose)
+        int decodedBytes = command instanceof Command.Mutate mutate ? estimateElementBytes(mutate.operation()) : 0;
+        admit(command, encoded.length + decodedBytes, MemoryBudget.JSON_WEIGHT, propose)
                 .thenApply(answer -> outcome.isDone() || outcome.complete(result(answer)))
                 .exceptionally(outcome::completeExceptionally);
         return ReadAccount.propagate(outcome);
@@ -277,6 +280,15 @@ public final class ReplicatedKeyspace implements Keyspace {
 
     public long refused() {
         return admission.refused();
+    }
+
+    /** A pending write retains its decoded form, in which a short operation is many times larger. */
+    private static int estimateElementBytes(Operation operation) {
+        if (!(operation instanceof Operation.Txn txn)) return 0;
+        int bytes = ELEMENT_BYTES * txn.compares().size();
+        for (Operation each : txn.then()) bytes += ELEMENT_BYTES + estimateElementBytes(each);
+        for (Operation each : txn.otherwise()) bytes += ELEMENT_BYTES + estimateElementBytes(each);
+        return bytes;
     }
 
     private static void check(Command command) {

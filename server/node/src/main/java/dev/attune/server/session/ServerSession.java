@@ -62,7 +62,9 @@ final class ServerSession implements ClientFrame.Handler {
 
     private static final long OVERLOADED_RETRY_MILLIS = 50;
 
-    private static final int PENDING_READ_BYTES = 768;
+    private static final int PENDING_CALL_BYTES = 768;
+    private static final int FRAME_OBJECTS_MAX = 150_000;
+    private static final int UNCOUNTED_LEASE_CALLS = 16;
     private static final short STATUS_MALFORMED = 1007;
     private static final short STATUS_POLICY = 1008;
     private static final short STATUS_TRY_LATER = 1013;
@@ -177,7 +179,7 @@ final class ServerSession implements ClientFrame.Handler {
             throw new MalformedException("frame: " + in.remaining() + " bytes (expected: <= "
                     + SessionProtocol.CLIENT_FRAME_BYTES_MAX + ")");
         frameBytes = in.remaining();
-        ClientFrameCodec.decode(in).accept(this);
+        ClientFrameCodec.decode(in.limitObjects(FRAME_OBJECTS_MAX)).accept(this);
     }
 
     /** On the loop, after a write. */
@@ -194,10 +196,7 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void read(ClientFrame.Read frame) {
         ReadLevel level = frame.linearizable() ? ReadLevel.LINEARIZABLE : ReadLevel.atLeast(frame.minRevision());
-        // A read holds its request while it waits for the leader or for a revision.
-        long bytes = PENDING_READ_BYTES + frameBytes * MemoryBudget.PARSE_WEIGHT;
-        MemoryShare parsing = services.memory().parsing();
-        call(frame.id(), () -> parsing.during(bytes, () -> services.keys().read(principal, frame.operation(), level)));
+        call(frame.id(), () -> holdFrame(() -> services.keys().read(principal, frame.operation(), level)));
     }
 
     @Override
@@ -218,12 +217,12 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void revokeLease(ClientFrame.RevokeLease frame) {
-        call(frame.id(), () -> services.keys().revokeLease(principal, frame.leaseId()));
+        callLease(frame.id(), () -> services.keys().revokeLease(principal, frame.leaseId()));
     }
 
     @Override
     public void keepAlive(ClientFrame.KeepAlive frame) {
-        call(frame.id(), () -> services.keys()
+        callLease(frame.id(), () -> services.keys()
                 .keepAlive(principal, frame.leaseId())
                 .thenApply(ttl -> CommandResult.ok(0, null)));
     }
@@ -236,10 +235,8 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void publish(ClientFrame.Publish frame) {
         notices.countWrite();
-        startFileCall(frame.id(), () -> services.memory()
-                .parsing()
-                .during((long) frame.text().size() * MemoryBudget.PARSE_WEIGHT, () -> services.files()
-                        .publish(principal, frame.file(), frame.text(), new Edit(frame.message(), frame.base())))
+        startFileCall(frame.id(), () -> services.files()
+                .publish(principal, frame.file(), frame.text(), new Edit(frame.message(), frame.base()))
                 .thenApply(done -> released(frame.id(), done)));
     }
 
@@ -265,7 +262,17 @@ final class ServerSession implements ClientFrame.Handler {
     }
 
     private void startFileCall(long id, Supplier<CompletableFuture<byte[]>> call) {
-        start(id, () -> new ReadAccount(services.memory(), () -> false).run(call), this::answerFrame);
+        start(id, () -> holdFrame(() -> new ReadAccount(services.memory(), () -> false).run(call)), this::answerFrame);
+    }
+
+    /** Counts the current frame while its call waits, for example for the leader. */
+    private <T> CompletableFuture<T> holdFrame(Supplier<CompletableFuture<T>> call) {
+        return services.memory().parsing().during(PENDING_CALL_BYTES + frameBytes * MemoryBudget.PARSE_WEIGHT, call);
+    }
+
+    /** A few calls are never refused, so that the load of other clients cannot make a lease expire. */
+    private void callLease(long id, Supplier<CompletableFuture<CommandResult>> start) {
+        call(id, inFlight.get() < UNCOUNTED_LEASE_CALLS ? start : () -> holdFrame(start));
     }
 
     private static byte[] released(long id, PublishResult done) {

@@ -7,7 +7,9 @@ import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.LeaseTracker;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.RequestId;
 import dev.attune.model.config.FreeText;
 import dev.attune.model.kv.KeyRange;
@@ -15,6 +17,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
+import dev.attune.store.ResultMeter;
 import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
 import java.util.List;
@@ -198,7 +201,21 @@ public final class KeyService {
         return keyspace.read(NO_KEYS, ReadLevel.STALE).thenApply(CommandResult::revision);
     }
 
-    MemoryBudget memory() {
+    /** Returns the keys of a lease for a response, or fails if they do not fit in one. */
+    public List<Bytes> listKeys(LeaseTracker.Lease lease) {
+        long bytes = lease.keys().stream()
+                .mapToLong(key -> ResultMeter.KEY_OVERHEAD_BYTES + (long) key.size())
+                .sum();
+        if (bytes > memory.readBytesMax())
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The keys of this lease exceed " + memory.readBytesMax()
+                            + " bytes, this node's limit for one read (derived from ATTUNE_HEAP).");
+        memory.responses().requireRoom(bytes * MemoryBudget.READ_WEIGHT);
+        return lease.keys();
+    }
+
+    public MemoryBudget memory() {
         return memory;
     }
 }

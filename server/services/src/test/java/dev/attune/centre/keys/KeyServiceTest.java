@@ -8,6 +8,7 @@ import dev.attune.centre.audit.Audit;
 import dev.attune.centre.audit.AuditTrail;
 import dev.attune.centre.auth.Callers;
 import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.LeaseTracker;
 import dev.attune.centre.keyspace.OneLease;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.StoreKeyspace;
@@ -24,6 +25,7 @@ import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
 import dev.attune.store.WatchSpec;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +43,13 @@ final class KeyServiceTest {
     @AfterEach
     void close() {
         store.close();
+    }
+
+    @Test
+    void keysOfALease_areLimitedLikeARead() {
+        var lease = new LeaseTracker.Lease(1, 1, 1, Collections.nCopies(1_000_000, Bytes.wrap(new byte[4_096])));
+
+        assertThatThrownBy(() -> keys.listKeys(lease)).hasMessageContaining("The keys of this lease exceed");
     }
 
     @Test

@@ -57,7 +57,10 @@ public final class Consul implements ForeignProtocol {
                 if (e.code() != ErrorCode.UNAVAILABLE) throw e;
             }
         });
-        ConsulTxnRunner transactions = new ConsulTxnRunner(services.keys(), new LockChecker(services.keys(), clock));
+        ConsulTxnRunner transactions = new ConsulTxnRunner(
+                services.keys(),
+                new LockChecker(services.keys(), clock),
+                services.streams().memory().parsing());
         new ConsulKvRoutes(services.keys(), services.streams(), transactions, status).mount(checked);
         new TxnRoutes(transactions, status).mount(checked);
         new ConsulSessionRoutes(services.keys(), services.streams(), status).mount(checked);

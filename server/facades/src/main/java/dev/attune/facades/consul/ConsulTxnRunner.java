@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.centre.keys.KeyService;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.facades.consul.LockChecker.LockState;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -26,10 +27,12 @@ final class ConsulTxnRunner {
     private static final int ATTEMPTS_MAX = 32;
 
     private final KeyService keys;
+    private final MemoryShare memory;
     private final ConsulReader reader;
     private final LockChecker locks;
 
-    ConsulTxnRunner(KeyService keys, LockChecker locks) {
+    ConsulTxnRunner(KeyService keys, LockChecker locks, MemoryShare memory) {
+        this.memory = memory;
         this.keys = keys;
         this.reader = new ConsulReader(keys);
         this.locks = locks;
@@ -89,7 +92,7 @@ final class ConsulTxnRunner {
             long bytes = entries.values().stream()
                     .mapToLong(each -> each.stored().value().size())
                     .sum();
-            return keys.memory().parsing().during(bytes, () -> commit(caller, steps, entries, writes));
+            return memory.during(bytes, () -> commit(caller, steps, entries, writes));
         });
     }
 

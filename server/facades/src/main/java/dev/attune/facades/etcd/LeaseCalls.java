@@ -95,7 +95,7 @@ final class LeaseCalls {
                     }
                     answer.setTTL(lease.remainingMillis() / 1_000).setGrantedTTL(lease.ttlMillis() / 1_000);
                     if (asked.getKeys())
-                        for (Bytes each : keys.listKeys(lease)) answer.addKeys(ResponseMapper.string(each));
+                        for (Bytes each : keys.listKeys(caller, lease)) answer.addKeys(ResponseMapper.string(each));
                     return answer;
                 })
                 .thenCompose(told -> headed(caller, revision -> told.setHeader(ResponseMapper.header(revision))

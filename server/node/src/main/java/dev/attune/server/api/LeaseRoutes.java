@@ -75,7 +75,7 @@ public final class LeaseRoutes implements Routes {
                                 Long.toString(lease.id()),
                                 lease.ttlMillis(),
                                 lease.remainingMillis(),
-                                keys.listKeys(lease).stream()
+                                keys.listKeys(request.principal(), lease).stream()
                                         .map(KvJson::toLeaseKey)
                                         .toList())));
     }

@@ -202,7 +202,8 @@ public final class KeyService {
     }
 
     /** Returns the keys of a lease for a response, or fails if they do not fit in one. */
-    public List<Bytes> listKeys(LeaseTracker.Lease lease) {
+    public List<Bytes> listKeys(Principal caller, LeaseTracker.Lease lease) {
+        caller.require(Permission.READ_KEYS);
         long bytes = lease.keys().stream()
                 .mapToLong(key -> ResultMeter.KEY_OVERHEAD_BYTES + (long) key.size())
                 .sum();
@@ -215,7 +216,7 @@ public final class KeyService {
         return lease.keys();
     }
 
-    public MemoryBudget memory() {
+    MemoryBudget memory() {
         return memory;
     }
 }

@@ -49,7 +49,8 @@ final class KeyServiceTest {
     void keysOfALease_areLimitedLikeARead() {
         var lease = new LeaseTracker.Lease(1, 1, 1, Collections.nCopies(1_000_000, Bytes.wrap(new byte[4_096])));
 
-        assertThatThrownBy(() -> keys.listKeys(lease)).hasMessageContaining("The keys of this lease exceed");
+        assertThatThrownBy(() -> keys.listKeys(Callers.administrator("ada"), lease))
+                .hasMessageContaining("The keys of this lease exceed");
     }
 
     @Test

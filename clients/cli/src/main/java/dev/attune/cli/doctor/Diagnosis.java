@@ -153,7 +153,8 @@ public final class Diagnosis {
 
     private void backups(String id, MemberReport.Backups backups) {
         Instant due = now.minusMillis(2 * backups.everyMillis());
-        String next = "See that the node can write to its --backup-dir, and that there is space.";
+        String next =
+                "Check that the node can reach the leader and write to its --backup-dir, and that there is space.";
         if (backups.problem() != null)
             problem("backup-failed", id + " cannot save backups: " + backups.problem(), next);
         else

@@ -3,6 +3,8 @@ package dev.attune.server.backup;
 import dev.attune.centre.cluster.ClusterService;
 import dev.attune.centre.cluster.MemberHealth;
 import dev.attune.http.Problems;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -17,10 +19,14 @@ public final class BackupSchedule {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
 
+    // An election is not a problem of the backups.
+    private static final int POSTPONED_TURNS = 2;
+
     private final BackupOptions options;
     private final BackupFolder folder;
     private final ClusterService.Backup backup;
     private final Clock clock;
+    private int failedTurns;
     private volatile long newestMillis;
     private volatile String problem = "";
 
@@ -45,9 +51,15 @@ public final class BackupSchedule {
                 LOG.info("event=backup-saved file={}", file);
             }
             problem = "";
+            failedTurns = 0;
         } catch (IOException | RuntimeException e) {
             Throwable cause = Problems.unwrap(e);
             String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
+            boolean unavailable = cause instanceof AttuneException known && known.code() == ErrorCode.UNAVAILABLE;
+            if (++failedTurns <= POSTPONED_TURNS && unavailable) {
+                LOG.warn("event=backup-postponed reason=\"{}\"", cause.getMessage());
+                return;
+            }
             if (!reason.equals(problem)) LOG.error("event=backup-failed reason=\"{}\"", reason);
             problem = reason;
         }

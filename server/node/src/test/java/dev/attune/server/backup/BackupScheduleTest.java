@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.centre.cluster.ClusterService;
 import dev.attune.centre.cluster.MemberHealth;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.storage.disk.FileDisk;
 import dev.attune.storage.snapshot.CheckedSnapshotWriter;
 import dev.attune.storage.snapshot.SnapshotHeader;
@@ -73,6 +75,25 @@ final class BackupScheduleTest {
         assertThat(state.problem()).contains("Damaged");
         assertThat(state.newestMillis()).isEqualTo(START.plusSeconds(3_600).toEpochMilli());
         assertThat(files()).hasSameElementsAs(before);
+    }
+
+    @Test
+    void missingQuorum_isAProblemOnlyIfItLasts() {
+        var schedule = new BackupSchedule(
+                new BackupOptions(directory, Duration.ofHours(1), 2),
+                "n1",
+                "c",
+                out -> {
+                    throw new AttuneException(ErrorCode.UNAVAILABLE, "no quorum");
+                },
+                Clock.fixed(START, ZoneOffset.UTC));
+
+        schedule.turn();
+        schedule.turn();
+        assertThat(schedule.state().problem()).isEmpty();
+        assertThat(schedule.state().newestMillis()).isZero();
+        schedule.turn();
+        assertThat(schedule.state().problem()).contains("no quorum");
     }
 
     @Test

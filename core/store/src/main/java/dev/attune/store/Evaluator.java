@@ -165,7 +165,7 @@ final class Evaluator {
 
     /** Ends a lease and deletes its keys at one revision. */
     void revoke(long leaseId) {
-        for (Bytes key : leases.keysOf(leaseId)) {
+        for (Bytes key : List.copyOf(leases.keysOf(leaseId))) {
             KeyHistory history = versions.history(key);
             if (history != null && history.live()) versions.delete(history);
         }

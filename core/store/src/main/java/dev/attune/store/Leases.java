@@ -8,10 +8,11 @@ import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The leases and which keys are attached to each. Attachments are not stored: every change record names its lease. */
@@ -27,10 +28,15 @@ final class Leases {
     // No lease has this id; the record under it holds a term in the place of a time.
     private static final long KEEPER = 0;
 
+    // With its record, and its deadline on the leader.
+    private static final int LEASE_BYTES = 384;
+    private static final int ATTACHMENT_BYTES = 40;
+
     private final TreeMap<Long, Held> byId = new TreeMap<>();
     private @Nullable Held keeper;
     private final SlotRecords slots = new SlotRecords(FIRST_SUB);
     private final HashSum hash;
+    private long attachments;
 
     Leases(HashSum hash) {
         this.hash = hash;
@@ -38,6 +44,11 @@ final class Leases {
 
     int count() {
         return byId.size();
+    }
+
+    /** Returns about how much of the heap the leases take. Their keys are shared with the key index. */
+    long heapBytes() {
+        return (long) count() * LEASE_BYTES + attachments * ATTACHMENT_BYTES;
     }
 
     boolean exists(long id) {
@@ -62,7 +73,7 @@ final class Leases {
                 .toArray();
         SealedRecord.seal(record, 0, FIRST_SUB);
         hash.add(SPACE, id, record, record.length);
-        return new Held(number, slots.add(record), record, new HashSet<>());
+        return new Held(number, slots.add(record), record, new TreeSet<>());
     }
 
     /** The leader of {@code term} keeps the leases' time from now on; refused when a later one does. */
@@ -88,13 +99,11 @@ final class Leases {
                 ErrorCode.CONFLICT, "term: " + term + " (expected: " + kept + ", whose leader keeps the leases)");
     }
 
-    /** The keys of the lease in order; refuses an unknown one. */
-    List<Bytes> keysOf(long id) {
+    /** Returns a view of the lease's keys, in order. Fails for an unknown lease. */
+    Set<Bytes> keysOf(long id) {
         Held held = byId.get(id);
         if (held == null) throw unknown(id);
-        List<Bytes> keys = new ArrayList<>(held.keys());
-        keys.sort(null);
-        return keys;
+        return Collections.unmodifiableSet(held.keys());
     }
 
     void remove(long id) {
@@ -102,25 +111,26 @@ final class Leases {
         if (held == null) throw unknown(id);
         hash.subtract(SPACE, id, held.record(), held.record().length);
         slots.remove(held.slot());
+        attachments -= held.keys().size();
     }
 
     /** Detaches {@code key} from one lease and attaches it to another; 0 is none. */
     void move(Bytes key, long from, long to) {
         if (from == to) return;
         Held old = from == 0 ? null : byId.get(from);
-        if (old != null) old.keys().remove(key);
+        if (old != null && old.keys().remove(key)) attachments--;
         Held now = to == 0 ? null : byId.get(to);
-        if (now != null) now.keys().add(key);
+        if (now != null && now.keys().add(key)) attachments++;
     }
 
     @Nullable Lease get(long id) {
         Held held = byId.get(id);
-        return held == null ? null : new Lease(id, held.ttlMillis(), held.keys());
+        return held == null ? null : new Lease(id, held.ttlMillis());
     }
 
     Collection<Lease> all() {
         List<Lease> all = new ArrayList<>(byId.size());
-        byId.forEach((id, held) -> all.add(new Lease(id, held.ttlMillis(), held.keys())));
+        byId.forEach((id, held) -> all.add(new Lease(id, held.ttlMillis())));
         return all;
     }
 
@@ -132,7 +142,7 @@ final class Leases {
             long ttlMillis = in.varint();
             in.expectEnd();
             hash.add(SPACE, id, record, record.length);
-            Held found = new Held(ttlMillis, slots.found(sub), record, new HashSet<>());
+            Held found = new Held(ttlMillis, slots.found(sub), record, new TreeSet<>());
             if (id == KEEPER) keeper = found;
             else byId.put(id, found);
         } catch (MalformedException e) {
@@ -146,6 +156,7 @@ final class Leases {
 
     void clear() {
         byId.clear();
+        attachments = 0;
         keeper = null;
         slots.clear();
     }

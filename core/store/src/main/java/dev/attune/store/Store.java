@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +97,11 @@ public final class Store implements AutoCloseable {
         return state.versions().indexBytes();
     }
 
+    /** Returns about how much of the heap the leases and their attachments take. */
+    public long leaseBytes() {
+        return state.leases().heapBytes();
+    }
+
     /** Returns about how much of the heap the index of request ids takes. */
     public long requestIndexBytes() {
         return state.requests().heapBytes();
@@ -118,6 +124,11 @@ public final class Store implements AutoCloseable {
 
     public int leaseCount() {
         return state.leases().count();
+    }
+
+    /** Returns a view of a lease's keys, in order, which is valid until the next write. Fails with {@code LEASE_NOT_FOUND}. */
+    public Set<Bytes> leaseKeys(long id) {
+        return state.leases().keysOf(id);
     }
 
     /** The lease, unless there is none. */

@@ -8,7 +8,6 @@ import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ final class LeaseClockTest {
 
     @BeforeEach
     void grant() {
-        leases.add(new Lease(ID, 100, Set.of()));
+        leases.add(new Lease(ID, 100));
     }
 
     @Test

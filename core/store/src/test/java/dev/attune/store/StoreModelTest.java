@@ -45,7 +45,7 @@ final class StoreModelTest {
                     .filter(kv -> kv.leaseId() == lease.id())
                     .map(KeyValue::key)
                     .collect(Collectors.toSet());
-            assertThat(lease.keys()).isEqualTo(keys);
+            assertThat(store.leaseKeys(lease.id())).isEqualTo(keys);
         }
     }
 

@@ -13,7 +13,6 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -102,7 +101,9 @@ final class StoreTest {
         apply(new Command.GrantLease(7, 5_000));
         run(Operation.Put.of(A, A).withLease(7));
         run(Operation.Put.of(B, B).withLease(7));
-        assertThat(store.lease(7)).contains(new Lease(7, 5_000, Set.of(A, B)));
+        assertThat(store.lease(7)).contains(new Lease(7, 5_000));
+        assertThat(store.leaseKeys(7)).containsExactly(A, B);
+        assertThat(store.leaseBytes()).isEqualTo(384 + 2 * 40);
         put("b", "detached");
         run(Operation.Put.of(Bytes.utf8("c"), B).withLease(7));
         long before = store.revision();
@@ -145,7 +146,9 @@ final class StoreTest {
 
         assertThat(again.stateHash()).isEqualTo(committed);
         assertThat(again.appliedIndex()).isEqualTo(5);
-        assertThat(again.leases()).containsExactly(new Lease(7, 5_000, Set.of(B)));
+        assertThat(again.leases()).containsExactly(new Lease(7, 5_000));
+        assertThat(again.leaseKeys(7)).containsExactly(B);
+        assertThat(again.leaseBytes()).isEqualTo(384 + 40);
     }
 
     private CommandResult put(String key, String value) {

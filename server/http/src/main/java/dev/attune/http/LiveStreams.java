@@ -30,6 +30,7 @@ public final class LiveStreams {
     });
 
     private final MemoryBudget memory;
+    private final GrantMemory grants;
 
     public LiveStreams() {
         this(MemoryBudget.ofHeap());
@@ -37,6 +38,7 @@ public final class LiveStreams {
 
     public LiveStreams(MemoryBudget memory) {
         this.memory = memory;
+        this.grants = new GrantMemory(memory.subscriptions());
     }
 
     /** Returns the budget that the buffers of these streams, and the requests of their listeners, count against. */
@@ -57,13 +59,14 @@ public final class LiveStreams {
     /** Remembers how to close a caller's stream; the result forgets it. */
     public Runnable add(Principal caller, Runnable closer) {
         Open open = new Open(caller, closer);
+        grants.add(caller);
         byToken.compute(caller.tokenId(), (id, known) -> {
             Set<Open> all = known == null ? ConcurrentHashMap.newKeySet() : known;
             all.add(open);
             return all;
         });
         return () -> byToken.computeIfPresent(caller.tokenId(), (id, known) -> {
-            known.remove(open);
+            if (known.remove(open)) grants.remove(caller);
             return known.isEmpty() ? null : known;
         });
     }

@@ -10,7 +10,7 @@ import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 
 /**
  * Counts what an HTTP/1 client sends ahead of its reading: pipelined requests and WebSocket pings. The HTTP library queues those and their
- * responses without a limit. The connection is closed when they do not fit. Runs on the connection's event loop.
+ * responses. The connection is closed when they do not fit. Runs on the connection's event loop.
  */
 final class PipelineMeter extends ChannelInboundHandlerAdapter {
     private static final int MESSAGE_BYTES = 1 << 10;

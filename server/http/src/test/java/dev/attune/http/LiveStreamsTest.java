@@ -3,11 +3,13 @@ package dev.attune.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.access.FilePermissions;
+import dev.attune.access.KeyGrant;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +61,26 @@ final class LiveStreamsTest {
 
         assertThat(closed).containsExactly("soon");
         assertThat(streams.count()).isEqualTo(1);
+    }
+
+    @Test
+    void grants_countOnce_untilTheirLastStreamCloses() {
+        var share = streams.memory().subscriptions();
+        var grants = IntStream.range(0, 64)
+                .mapToObj(i -> new KeyGrant(i + "k".repeat(500), false))
+                .toList();
+        Principal caller = new Principal("a", Optional.empty(), "a", 0, FilePermissions.NONE, List.of(), 1, grants);
+
+        Runnable first = streams.add(caller, () -> {});
+        long counted = share.used();
+        Runnable second = streams.add(caller, () -> {});
+        assertThat(share.used()).isEqualTo(counted).isGreaterThan(64 * 500);
+
+        first.run();
+        first.run();
+        assertThat(share.used()).isEqualTo(counted);
+        second.run();
+        assertThat(share.used()).isZero();
     }
 
     private void open(String token, long ends, long rightsRevision, String... groups) {

@@ -88,15 +88,14 @@ final class LeaseCalls {
         LeaseTimeToLiveResponse.Builder answer =
                 LeaseTimeToLiveResponse.newBuilder().setID(asked.getID());
         return keys.lease(caller, asked.getID())
-                .handle((lease, failure) -> {
-                    if (failure != null) {
-                        if (!GrpcKeepAliveStream.isGone(failure)) throw new CompletionException(failure);
-                        return answer.setTTL(-1);
-                    }
-                    answer.setTTL(lease.remainingMillis() / 1_000).setGrantedTTL(lease.ttlMillis() / 1_000);
+                .thenApply(lease -> {
                     if (asked.getKeys())
                         for (Bytes each : keys.listKeys(caller, lease)) answer.addKeys(ResponseMapper.string(each));
-                    return answer;
+                    return answer.setTTL(lease.remainingMillis() / 1_000).setGrantedTTL(lease.ttlMillis() / 1_000);
+                })
+                .exceptionally(failure -> {
+                    if (!GrpcKeepAliveStream.isGone(failure)) throw new CompletionException(failure);
+                    return answer.setTTL(-1);
                 })
                 .thenCompose(told -> headed(caller, revision -> told.setHeader(ResponseMapper.header(revision))
                         .build()));

@@ -40,7 +40,7 @@ final class BulkRequestQueue {
      * @param refusable whether to fail with {@code OVERLOADED} if the wait would be long
      */
     synchronized CompletableFuture<Void> enter(boolean refusable) {
-        if (running < runningMax()) {
+        if (running < runningMax() && waiting.isEmpty()) {
             setRunning(running + 1);
             return CompletableFuture.completedFuture(null);
         }
@@ -89,18 +89,22 @@ final class BulkRequestQueue {
     }
 
     private void startNext() {
+        endTurn();
         // Outside the lock, because completing a turn runs the code of its request.
-        Turn next = passOn();
-        while (next != null && !next.start.complete(null)) next = passOn();
+        for (Turn next = takeNext(); next != null; next = takeNext()) if (!next.start.complete(null)) endTurn();
+    }
+
+    private synchronized void endTurn() {
+        setRunning(running - 1);
     }
 
     private synchronized void remove(CompletableFuture<Void> turn) {
         waiting.removeIf(each -> each.start == turn);
     }
 
-    private synchronized @Nullable Turn passOn() {
-        Turn next = running > runningMax() ? null : waiting.poll();
-        if (next == null) setRunning(running - 1);
+    private synchronized @Nullable Turn takeNext() {
+        Turn next = running < runningMax() ? waiting.poll() : null;
+        if (next != null) setRunning(running + 1);
         return next;
     }
 }

@@ -4,6 +4,7 @@ import dev.attune.centre.keyspace.LeaseTracker;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.server.membership.PeerCalls;
 import dev.attune.server.state.StateHost;
@@ -11,12 +12,14 @@ import dev.attune.store.Command;
 import dev.attune.store.CommandCodec;
 import dev.attune.store.LeaseClock;
 import dev.attune.store.ResultCodec;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -78,13 +81,17 @@ public final class NodeLeases implements LeaseTracker {
     public CompletableFuture<Lease> lease(long leaseId) {
         return atLeader(() -> remainingHere(leaseId), leader -> peers.remaining(leader, leaseId))
                 .thenApply(remaining -> host.inspect(store -> store.lease(leaseId)
-                        .map(lease -> new Lease(
-                                leaseId,
-                                lease.ttlMillis(),
-                                remaining,
-                                lease.keys().stream().sorted().toList()))
+                        .map(lease -> new Lease(leaseId, lease.ttlMillis(), remaining))
                         .orElseThrow(() ->
                                 new AttuneException(ErrorCode.LEASE_NOT_FOUND, "lease " + leaseId + " not found"))));
+    }
+
+    @Override
+    public void readKeys(long leaseId, Consumer<Collection<Bytes>> reader) {
+        host.inspect(store -> {
+            reader.accept(store.leaseKeys(leaseId));
+            return true;
+        });
     }
 
     @Override

@@ -79,6 +79,7 @@ final class ServerSession implements ClientFrame.Handler {
     private final SubscriptionThrottle throttle;
     private final TopologyNotices notices;
     private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicInteger leaseCalls = new AtomicInteger();
     private final ConcurrentHashMap<Long, Feed> feeds = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Long, SessionInstance> present = new ConcurrentHashMap<>();
     // The size of the frame that is being handled.
@@ -179,7 +180,8 @@ final class ServerSession implements ClientFrame.Handler {
             throw new MalformedException("frame: " + in.remaining() + " bytes (expected: <= "
                     + SessionProtocol.CLIENT_FRAME_BYTES_MAX + ")");
         frameBytes = in.remaining();
-        ClientFrameCodec.decode(in.limitObjects(FRAME_OBJECTS_MAX)).accept(this);
+        ClientFrame frame = ClientFrameCodec.decode(in.limitObjects(FRAME_OBJECTS_MAX));
+        if (!closed) frame.accept(this);
     }
 
     /** On the loop, after a write. */
@@ -272,7 +274,11 @@ final class ServerSession implements ClientFrame.Handler {
 
     /** A few calls are never refused, so that the load of other clients cannot make a lease expire. */
     private void callLease(long id, Supplier<CompletableFuture<CommandResult>> start) {
-        call(id, inFlight.get() < UNCOUNTED_LEASE_CALLS ? start : () -> holdFrame(start));
+        call(id, () -> {
+            var started = leaseCalls.get() < UNCOUNTED_LEASE_CALLS ? start.get() : holdFrame(start);
+            leaseCalls.incrementAndGet();
+            return started.whenComplete((done, failure) -> leaseCalls.decrementAndGet());
+        });
     }
 
     private static byte[] released(long id, PublishResult done) {
@@ -411,7 +417,10 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void answered(ClientFrame.Answered frame) {
         SessionInstance one = present.get(frame.id());
-        if (one != null) one.answer(frame.answer());
+        if (one == null || one.offer(frame.answer())) return;
+        // The instance reconnects and is asked again.
+        socket.close(STATUS_TRY_LATER, services.memory().rollouts().refusal().getMessage());
+        end();
     }
 
     @Override

@@ -49,9 +49,10 @@ final class SessionInstance {
         entry.report(frame.files(), frame.readKeys());
     }
 
-    void answer(Answer answer) {
+    /** Returns false if the node has no room for the response. */
+    boolean offer(Answer answer) {
         Voters.Seat taken = seat;
-        if (taken != null) taken.answered(answer);
+        return taken == null || taken.offer(answer);
     }
 
     synchronized void leave() {

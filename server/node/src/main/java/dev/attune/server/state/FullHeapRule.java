@@ -22,7 +22,7 @@ public final class FullHeapRule {
     private static final long OTHER_BYTES = 64L << 20;
     // The part of the limit that rollbacks, settings and logins may take in addition.
     private static final int RESERVE_DIVISOR = 20;
-    // Leases take about 250 bytes each, and up to an eighth of what the index may take.
+    // Leases take up to a fifth of what the index may take.
     private static final int INDEX_BYTES_PER_LEASE = 2_000;
 
     private final StateHost host;

@@ -39,8 +39,9 @@ public final class StateHost implements StateMachine, AutoCloseable {
     private volatile long appliedIndex;
     private volatile long indexBytes;
     private volatile long requestIndexBytes;
+    private volatile long leaseBytes;
     private volatile boolean leading;
-    private final MemoryBudget memory = MemoryBudget.ofHeap(() -> indexBytes + requestIndexBytes);
+    private final MemoryBudget memory = MemoryBudget.ofHeap(() -> indexBytes + requestIndexBytes + leaseBytes);
 
     /** Takes ownership of the store. */
     public StateHost(Store store) {
@@ -54,6 +55,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         revision = store.revision();
         indexBytes = store.indexBytes();
         requestIndexBytes = store.requestIndexBytes();
+        leaseBytes = store.leaseBytes();
     }
 
     /** Hears of what happens to the state. Called on an engine thread: must not block. */

@@ -213,5 +213,11 @@ public final class WatchLoop implements AutoCloseable {
             closed = true;
             wish(() -> hub.cancel(id));
         }
+
+        @Override
+        public void close(Runnable freed) {
+            close();
+            wish(freed);
+        }
     }
 }

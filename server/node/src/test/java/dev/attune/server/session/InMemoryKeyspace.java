@@ -21,6 +21,7 @@ import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** As much of a store as the session's tests need, owned by one thread. Its switches make it misbehave on demand. */
 final class InMemoryKeyspace implements Keyspace, LeaseTracker, AutoCloseable {
@@ -240,6 +242,11 @@ final class InMemoryKeyspace implements Keyspace, LeaseTracker, AutoCloseable {
     @Override
     public CompletableFuture<Lease> lease(long leaseId) {
         return CompletableFuture.failedFuture(new AttuneException(ErrorCode.LEASE_NOT_FOUND, "none"));
+    }
+
+    @Override
+    public void readKeys(long leaseId, Consumer<Collection<Bytes>> reader) {
+        throw new AttuneException(ErrorCode.LEASE_NOT_FOUND, "none");
     }
 
     @Override

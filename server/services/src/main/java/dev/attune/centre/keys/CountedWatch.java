@@ -8,7 +8,7 @@ import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
 import java.util.function.Function;
 
-/** A caller's watch, which counts against the memory budget until it is closed or cancelled. Thread-safe. */
+/** A caller's watch, which counts against the memory budget until the keyspace has removed it. Thread-safe. */
 record CountedWatch(Keyspace.Watch target, Reservation held) implements Keyspace.Watch {
     private static final int FIXED_BYTES = 800;
     // The protocol may retain the request with its own copy of the keys.
@@ -44,7 +44,6 @@ record CountedWatch(Keyspace.Watch target, Reservation held) implements Keyspace
 
     @Override
     public void close() {
-        target.close();
-        held.close();
+        target.close(held::close);
     }
 }

@@ -20,9 +20,11 @@ import dev.attune.store.CommandResult;
 import dev.attune.store.ResultMeter;
 import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,14 +154,14 @@ public final class KeyService {
         Command revoke = new Command.RevokeLease(leaseId);
         if (caller.may(Permission.PUBLISH)) return writes.write(caller.name(), revoke);
         // The lease's keys come from this node's state, which must be current first.
-        return keyspace.read(NO_KEYS, ReadLevel.LINEARIZABLE)
-                .thenCompose(current -> leases.lease(leaseId))
-                .thenCompose(lease -> {
-                    for (Bytes key : lease.keys())
-                        if (!key.equals(descriptionKey(leaseId)))
-                            KeyAccessChecker.require(caller, KeyRange.key(key), true);
-                    return writes.write(caller.name(), revoke);
-                });
+        return keyspace.read(NO_KEYS, ReadLevel.LINEARIZABLE).thenCompose(current -> {
+            Bytes description = descriptionKey(leaseId);
+            leases.readKeys(leaseId, keys -> {
+                for (Bytes key : keys)
+                    if (!key.equals(description)) KeyAccessChecker.require(caller, KeyRange.key(key), true);
+            });
+            return writes.write(caller.name(), revoke);
+        });
     }
 
     /** Gives a lease its full time again; completes with that time in milliseconds. */
@@ -171,20 +173,16 @@ public final class KeyService {
     /** A lease with what is left of its time. */
     public CompletableFuture<LeaseTracker.Lease> lease(Principal caller, long leaseId) {
         caller.require(Permission.READ_KEYS);
-        return leases.lease(leaseId)
-                .thenApply(lease -> new LeaseTracker.Lease(
-                        lease.id(),
-                        lease.ttlMillis(),
-                        lease.remainingMillis(),
-                        lease.keys().stream()
-                                .filter(key -> !SystemKeys.isSystem(key) && caller.mayAccess(KeyRange.key(key), false))
-                                .toList()));
+        return leases.lease(leaseId);
     }
 
     /** The ids of all leases. */
     public CompletableFuture<List<Long>> leases(Principal caller) {
         caller.require(Permission.READ);
-        return leases.leases();
+        return leases.leases().thenApply(ids -> {
+            memory.responses().requireRoom((long) ids.size() * ResultMeter.KEY_OVERHEAD_BYTES);
+            return ids;
+        });
     }
 
     /** Returns for each range the newest revision up to {@code revision} that put or deleted one of its keys, or 0. */
@@ -204,16 +202,25 @@ public final class KeyService {
     /** Returns the keys of a lease for a response, or fails if they do not fit in one. */
     public List<Bytes> listKeys(Principal caller, LeaseTracker.Lease lease) {
         caller.require(Permission.READ_KEYS);
-        long bytes = lease.keys().stream()
-                .mapToLong(key -> ResultMeter.KEY_OVERHEAD_BYTES + (long) key.size())
-                .sum();
+        Predicate<Bytes> readable = key -> !SystemKeys.isSystem(key) && caller.mayAccess(KeyRange.key(key), false);
+        List<Bytes> listed = new ArrayList<>();
+        leases.readKeys(lease.id(), keys -> {
+            requireRoomForKeys(keys.stream()
+                    .filter(readable)
+                    .mapToLong(key -> ResultMeter.KEY_OVERHEAD_BYTES + (long) key.size())
+                    .sum());
+            keys.stream().filter(readable).forEach(listed::add);
+        });
+        return listed;
+    }
+
+    private void requireRoomForKeys(long bytes) {
         if (bytes > memory.readBytesMax())
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
                     "The keys of this lease exceed " + memory.readBytesMax()
                             + " bytes, this node's limit for one read (derived from ATTUNE_HEAP).");
         memory.responses().requireRoom(bytes * MemoryBudget.READ_WEIGHT);
-        return lease.keys();
     }
 
     MemoryBudget memory() {

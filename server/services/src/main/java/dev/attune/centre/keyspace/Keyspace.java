@@ -65,6 +65,12 @@ public interface Keyspace {
         /** Asks for a progress mark as soon as everything up to now was delivered. */
         void requestProgress();
 
+        /** Closes the watch, and runs {@code freed} on any thread when the keyspace has let go of it. */
+        default void close(Runnable freed) {
+            close();
+            freed.run();
+        }
+
         @Override
         void close();
     }

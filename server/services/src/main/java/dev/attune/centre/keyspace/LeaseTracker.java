@@ -1,8 +1,10 @@
 package dev.attune.centre.keyspace;
 
 import dev.attune.model.Bytes;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * What the log does not carry about leases: how long they still live. Only the leader measures; followers ask it.
@@ -21,6 +23,12 @@ public interface LeaseTracker {
     /** The lease with what is left of its time. */
     CompletableFuture<Lease> lease(long leaseId);
 
+    /**
+     * Passes the sorted keys of a lease, by this node's state, to {@code reader}, which must not retain the collection. Nothing is copied.
+     * Throws {@code LEASE_NOT_FOUND}.
+     */
+    void readKeys(long leaseId, Consumer<Collection<Bytes>> reader);
+
     /** The ids of all leases, by this node's state. */
     CompletableFuture<List<Long>> leases();
 
@@ -29,11 +37,6 @@ public interface LeaseTracker {
      *
      * @param ttlMillis its full time
      * @param remainingMillis what is left of it, by the leader's monotonic clock
-     * @param keys what is attached to it, by this node's state
      */
-    record Lease(long id, long ttlMillis, long remainingMillis, List<Bytes> keys) {
-        public Lease {
-            keys = List.copyOf(keys);
-        }
-    }
+    record Lease(long id, long ttlMillis, long remainingMillis) {}
 }

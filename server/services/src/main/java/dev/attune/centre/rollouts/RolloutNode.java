@@ -138,11 +138,10 @@ public final class RolloutNode implements Voters {
             private final AtomicInteger queued = new AtomicInteger();
 
             @Override
-            public void answered(Answer answer) {
+            public boolean offer(Answer answer) {
                 Reservation counted = memory.reservation();
                 long bytes = RolloutSizes.estimateResponse(answer);
-                // An instance that floods the node is treated as if it had not responded.
-                if (queued.get() > TOLERATED_RESPONSES && !memory.admitOptional(bytes)) return;
+                if (queued.get() > TOLERATED_RESPONSES && !memory.admitOptional(bytes)) return false;
                 counted.resize(bytes);
                 queued.incrementAndGet();
                 lane.execute(() -> {
@@ -151,6 +150,7 @@ public final class RolloutNode implements Voters {
                     agent.answered(id, answer);
                     settleSoon();
                 });
+                return true;
             }
 
             @Override

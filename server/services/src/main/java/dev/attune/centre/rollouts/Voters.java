@@ -10,7 +10,9 @@ public interface Voters {
     /** Asks nobody anything. */
     Voters NONE = (spec, subscription) -> new Seat() {
         @Override
-        public void answered(Answer answer) {}
+        public boolean offer(Answer answer) {
+            return true;
+        }
 
         @Override
         public void left() {}
@@ -21,8 +23,8 @@ public interface Voters {
 
     /** A subscription that takes part. */
     interface Seat {
-        /** It answered a directive. */
-        void answered(Answer answer);
+        /** Queues its response to a directive. Returns false if there is no room; the caller must then end the subscription. */
+        boolean offer(Answer answer);
 
         /** It ended. */
         void left();

@@ -303,10 +303,7 @@ final class ServicesTest {
         matrix.row("KeyService.revokeLease/2", Permission.PUBLISH, by -> keys.revokeLease(by, 7));
         matrix.row("KeyService.keepAlive/2", Permission.PUBLISH, by -> keys.keepAlive(by, 7));
         matrix.row("KeyService.lease/2", Permission.READ, by -> keys.lease(by, 7));
-        matrix.row(
-                "KeyService.listKeys/2",
-                Permission.READ,
-                by -> keys.listKeys(by, new LeaseTracker.Lease(7, 1, 1, List.of(KEY))));
+        matrix.row("KeyService.listKeys/2", Permission.READ, by -> keys.listKeys(by, new LeaseTracker.Lease(7, 1, 1)));
         matrix.row("KeyService.revision/1", Permission.READ, keys::revision);
         matrix.row(
                 "KeyService.lastChanges/3", Permission.READ, by -> keys.lastChanges(by, List.of(KeyRange.key(KEY)), 1));

@@ -8,7 +8,6 @@ import dev.attune.centre.audit.Audit;
 import dev.attune.centre.audit.AuditTrail;
 import dev.attune.centre.auth.Callers;
 import dev.attune.centre.keyspace.KeyspaceClient;
-import dev.attune.centre.keyspace.LeaseTracker;
 import dev.attune.centre.keyspace.OneLease;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.StoreKeyspace;
@@ -47,9 +46,11 @@ final class KeyServiceTest {
 
     @Test
     void keysOfALease_areLimitedLikeARead() {
-        var lease = new LeaseTracker.Lease(1, 1, 1, Collections.nCopies(1_000_000, Bytes.wrap(new byte[4_096])));
+        var many = new OneLease(
+                Collections.nCopies(1_000_000, Bytes.utf8("k".repeat(4_096))).toArray(Bytes[]::new));
+        var lease = many.lease(1).join();
 
-        assertThatThrownBy(() -> keys.listKeys(Callers.administrator("ada"), lease))
+        assertThatThrownBy(() -> new KeyService(store, many, audit).listKeys(Callers.administrator("ada"), lease))
                 .hasMessageContaining("The keys of this lease exceed");
     }
 
@@ -142,7 +143,7 @@ final class KeyServiceTest {
         assertThatThrownBy(() -> write(nested)).hasMessageContaining("Attune keeps for itself");
         assertThatThrownBy(() -> keys.watch(ADA, WatchSpec.of(KeyRange.key(hidden), 0)))
                 .hasMessageContaining("Attune keeps for itself");
-        assertThat(keys.lease(ADA, 7).join().keys()).containsExactly(KEY);
+        assertThat(keys.listKeys(ADA, keys.lease(ADA, 7).join())).containsExactly(KEY);
     }
 
     private CommandResult write(Operation operation) {

@@ -1,8 +1,10 @@
 package dev.attune.centre.keyspace;
 
 import dev.attune.model.Bytes;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** The same lease whoever asks, with some keys. */
 public final class OneLease implements LeaseTracker {
@@ -19,7 +21,12 @@ public final class OneLease implements LeaseTracker {
 
     @Override
     public CompletableFuture<Lease> lease(long leaseId) {
-        return CompletableFuture.completedFuture(new Lease(leaseId, 5_000, 4_000, keys));
+        return CompletableFuture.completedFuture(new Lease(leaseId, 5_000, 4_000));
+    }
+
+    @Override
+    public void readKeys(long leaseId, Consumer<Collection<Bytes>> reader) {
+        reader.accept(keys);
     }
 
     @Override

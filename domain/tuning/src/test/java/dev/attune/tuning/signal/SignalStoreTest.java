@@ -397,6 +397,26 @@ class SignalStoreTest {
         assertThat(store.bytes()).isEqualTo(2_000_000);
     }
 
+    @Test
+    void evictedExternalResult_isReportedAsEvictedUntilTheNextPoll() {
+        ExternalResults external = store.external();
+        ExternalQuery query = ExternalQuery.promQl("up");
+        Reading result = new Reading(1, 0, 0, "");
+        external.register(query, NOW);
+        external.record(query, NOW, result);
+        store.measure(NOW);
+
+        store.shrinkTo(0, NOW);
+
+        assertThat(external.read(query, NOW).missing()).contains("evicted");
+        external.register(query, NOW);
+        assertThat(external.read(query, NOW).missing()).contains("evicted");
+        assertThat(external.read(ExternalQuery.alert("up"), NOW).missing()).contains("no result yet");
+        external.record(query, NOW, result);
+        assertThat(external.read(query, NOW)).isEqualTo(result);
+        assertThat(external.read(query, NOW + 3_600_000).missing()).doesNotContain("evicted");
+    }
+
     private void gauge(String instance, int step, double value) {
         offer(new Sample.Gauge(SeriesId.of("heap", instance), at(step), value), at(step));
     }

@@ -1,6 +1,7 @@
 package dev.attune.facades.apollo;
 
 import dev.attune.access.Principal;
+import dev.attune.access.Verb;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.changes.DraftVersion;
 import dev.attune.centre.files.FileService;
@@ -9,6 +10,7 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeState;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -20,25 +22,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * What was edited of a namespace and is not released: a change of whoever edits, with a message that names the file. Callable
- * from any thread; never blocks.
+ * The unreleased edits of namespaces. A caller has one change per file, from the first edit until the change is released or rejected. A
+ * second change would have the same base release, so the release of the first would outdate it. An edit of a submitted change therefore
+ * waits for its release, or else reopens it. Callable from any thread; never blocks.
  */
 final class Drafts {
     private static final int ATTEMPTS_MAX = 64;
-    private static final int ID_LENGTH = 12;
+    private static final int ID_PART_LENGTH = 6;
+    private static final int RELEASE_POLLS = 40;
+    private static final int POLL_MILLIS = 50;
     private static final String MESSAGE_PREFIX = "Edited by Apollo's API: ";
     private static final Set<ChangeState> UNRELEASED =
             Set.of(ChangeState.DRAFT, ChangeState.REVIEW, ChangeState.APPROVED);
 
     private final FileService files;
     private final ChangeService changes;
+    private final Executor pollDelay;
 
     Drafts(FileService files, ChangeService changes) {
+        this(files, changes, CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+    }
+
+    Drafts(FileService files, ChangeService changes, Executor pollDelay) {
+        this.pollDelay = ReadAccount.propagate(pollDelay);
         this.files = files;
         this.changes = changes;
     }
@@ -64,9 +77,19 @@ final class Drafts {
         return changes.find(caller, environment, each -> {
                     if (!each.author().equals(caller.name())) return false;
                     ids.add(each.id());
-                    return each.state() == ChangeState.DRAFT && each.message().startsWith(MESSAGE_PREFIX);
+                    return holdsDraft(environment, each);
                 })
                 .thenApply(drafts -> new OwnChanges(drafts, ids));
+    }
+
+    /** A release replaces the message, so the id identifies the change. Drafts of earlier versions of Attune have random ids. */
+    private static boolean holdsDraft(String environment, Change change) {
+        if (change.edits().size() != 1
+                || change.state() == ChangeState.RELEASED
+                || change.state() == ChangeState.REJECTED) return false;
+        Coordinate file = change.file(environment, change.edits().get(0));
+        return change.id().endsWith(deriveIdSuffix(change.author(), file))
+                || (change.state() == ChangeState.DRAFT && change.message().equals(message(file)));
     }
 
     /** Returns what the caller would release. */
@@ -76,25 +99,42 @@ final class Drafts {
 
     /** Returns the same, given the result of {@link #listOpen}. */
     CompletableFuture<Draft> of(Principal caller, Coordinate file, OwnChanges open) {
-        String message = message(file);
-        for (Change change : open.drafts)
-            if (change.message().equals(message))
-                return changes.texts(caller, file.environment(), change.id())
-                        .thenApply(texts -> new Draft(
-                                new DraftVersion(change.id(), change, texts),
-                                change.edits().get(0).base(),
-                                texts.get(0)));
         DraftVersion absent = new DraftVersion(deriveId(caller, file, open.ids), null, List.of());
-        return released(caller, file).thenApply(current -> new Draft(absent, current.base, current.text));
+        Change change = open.drafts.stream()
+                .filter(each ->
+                        each.file(file.environment(), each.edits().get(0)).equals(file))
+                .findFirst()
+                .orElse(null);
+        if (change != null && change.state() == ChangeState.DRAFT) return readDraft(caller, file, change);
+        return released(caller, file)
+                .thenCompose(current -> change != null && change.edits().get(0).base() == current.base
+                        ? readDraft(caller, file, change)
+                        : CompletableFuture.completedFuture(new Draft(absent, current.base, current.text)));
+    }
+
+    private CompletableFuture<Draft> readDraft(Principal caller, Coordinate file, Change change) {
+        return changes.texts(caller, file.environment(), change.id())
+                .thenApply(texts -> new Draft(
+                        new DraftVersion(change.id(), change, texts),
+                        change.edits().get(0).base(),
+                        texts.get(0)));
     }
 
     /** Concurrent requests derive the same id on every node, so only one of them can create the draft. */
     private static String deriveId(Principal caller, Coordinate file, Set<String> taken) {
+        String suffix = deriveIdSuffix(caller.name(), file);
         for (int i = 0; ; i++) {
-            String id = Digests.sha256(Bytes.utf8(i + " " + file + " " + caller.name()))
-                    .substring(0, ID_LENGTH);
+            String id = hash(i + " " + file + " " + caller.name()) + suffix;
             if (!taken.contains(id)) return id;
         }
+    }
+
+    private static String deriveIdSuffix(String author, Coordinate file) {
+        return hash(file + " " + author);
+    }
+
+    private static String hash(String text) {
+        return Digests.sha256(Bytes.utf8(text)).substring(0, ID_PART_LENGTH);
     }
 
     /** The number and the text of the current release; 0 and empty if there is none. */
@@ -104,17 +144,24 @@ final class Drafts {
         return files.read(caller, file, ReadLevel.LINEARIZABLE).handle((view, failure) -> {
             if (failure == null)
                 return new Released(view.release().number(), view.release().text());
-            if (Problems.unwrap(failure) instanceof AttuneException known && known.code() == ErrorCode.NOT_FOUND)
-                return new Released(0, Bytes.EMPTY);
+            if (hasCode(failure, ErrorCode.NOT_FOUND)) return new Released(0, Bytes.EMPTY);
             throw new CompletionException(failure);
         });
     }
 
-    /** Goes on editing. */
+    /** Applies an edit to the draft. */
     CompletableFuture<Change> edit(Principal caller, Coordinate file, UnaryOperator<Bytes> edit) {
+        caller.require(file, Verb.EDIT);
         return of(caller, file)
-                .thenCompose(read -> update(
-                        caller, file, read, 1, now -> save(caller, file, now, edit.apply(now.text), message(file))));
+                .thenCompose(read -> update(caller, file, read, 1, draft -> {
+                    Bytes text = edit.apply(draft.text);
+                    Change change = draft.version.change();
+                    if (change == null) return save(caller, file, draft, text, message(file));
+                    // A script that repeats its edits before it retries the release must not lose the approvals.
+                    if (change.state() != ChangeState.DRAFT && text.equals(draft.text))
+                        return CompletableFuture.completedFuture(change);
+                    return save(caller, file, draft, text, change.message());
+                }));
     }
 
     /** Runs a step that saves the draft, and repeats it if another request has saved the draft first. */
@@ -124,78 +171,151 @@ final class Drafts {
             if (!(Problems.unwrap(failure) instanceof AttuneException known)
                     || known.code() != ErrorCode.CONFLICT
                     || attempt == ATTEMPTS_MAX) return CompletableFuture.failedFuture(failure);
-            return of(caller, file).thenCompose(now -> {
-                if (!now.equals(read)) return update(caller, file, now, attempt + 1, step);
-                if (now.version.change() == null) throw known;
-                return released(caller, file).thenCompose(current -> {
-                    // Other requests can change the draft and restore it, so an equal draft need not be outdated.
-                    if (current.base == now.base) return update(caller, file, now, attempt + 1, step);
-                    throw new AttuneException(
-                            ErrorCode.CONFLICT,
-                            known.getMessage() + ". Your unreleased edits are in change " + now.version.id() + " of "
-                                    + file.environment()
-                                    + ". Discard it with attune change reject, and repeat the edits.");
-                });
-            });
+            // In this order, a release of the draft itself between the two reads cannot make the draft seem outdated.
+            return released(caller, file).thenApply(Released::base).thenCompose(current -> of(caller, file)
+                    .thenCompose(now -> {
+                        if (!now.equals(read)) return update(caller, file, now, attempt + 1, step);
+                        if (now.version.change() == null) throw known;
+                        // Other requests can change the draft and restore it, so an equal draft need not be outdated.
+                        if (current == now.base) return update(caller, file, now, attempt + 1, step);
+                        throw new AttuneException(
+                                ErrorCode.CONFLICT,
+                                known.getMessage() + ". Your unreleased edits are in change " + now.version.id()
+                                        + " of "
+                                        + file.environment()
+                                        + ". Discard it with attune change reject, and repeat the edits.");
+                    }));
         });
     }
 
     private CompletableFuture<Change> save(Principal caller, Coordinate file, Draft draft, Bytes text, String message) {
         ChangeEdit edit = new ChangeEdit(file.application(), file.cluster(), file.file(), false, draft.base);
         List<ChangeService.Text> texts = List.of(new ChangeService.Text(edit, text));
-        return changes.saveIfUnchanged(caller, file.environment(), draft.version, message, texts);
+        return reopenIfSubmitted(caller, file, draft, text)
+                .thenCompose(version -> changes.saveIfUnchanged(caller, file.environment(), version, message, texts));
+    }
+
+    /** Reopening discards the approvals, so the new text is validated first. */
+    private CompletableFuture<DraftVersion> reopenIfSubmitted(
+            Principal caller, Coordinate file, Draft draft, Bytes text) {
+        Change change = draft.version.change();
+        if (change == null || change.state() == ChangeState.DRAFT)
+            return CompletableFuture.completedFuture(draft.version);
+        String environment = file.environment();
+        requireNotScheduled(environment, change);
+        return requireIdle(caller, environment, change, change.state() == ChangeState.APPROVED ? RELEASE_POLLS : 0)
+                .thenCompose(idle -> files.check(caller, file, text, draft.base))
+                .thenCompose(checked -> {
+                    if (checked.problem().isPresent()) throw checked.problem().get();
+                    return changes.reopen(caller, environment, change.id())
+                            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                                    hasCode(failure, ErrorCode.FAILED_PRECONDITION) ? createConflict() : failure));
+                })
+                .thenApply(reopened -> new DraftVersion(change.id(), reopened, draft.version.texts()));
+    }
+
+    private static void requireNotScheduled(String environment, Change change) {
+        if (change.dueMillis() > 0 || change.state() == ChangeState.RELEASING)
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Change " + change.id() + " of " + environment
+                            + " is scheduled or is being rolled out. Try again after its release.");
+    }
+
+    /** Fails with {@code CONFLICT} as soon as the change is modified. Without this wait, a stream of edits could starve a release. */
+    private CompletableFuture<Void> requireIdle(Principal caller, String environment, Change change, int polls) {
+        if (polls == 0) return CompletableFuture.completedFuture(null);
+        return CompletableFuture.completedFuture(change.id())
+                .thenComposeAsync(id -> changes.get(caller, environment, id), pollDelay)
+                .thenCompose(now -> {
+                    if (!now.equals(change)) throw createConflict();
+                    return requireIdle(caller, environment, change, polls - 1);
+                });
+    }
+
+    private static AttuneException createConflict() {
+        return new AttuneException(ErrorCode.CONFLICT, "The draft was modified concurrently. Try again.");
+    }
+
+    private static boolean hasCode(Throwable failure, ErrorCode code) {
+        return Problems.unwrap(failure) instanceof AttuneException known && known.code() == code;
     }
 
     /** Releases the draft, or continues an earlier attempt with the same message. If there is neither, the current release stays. */
     CompletableFuture<?> release(Principal caller, Coordinate file, String why, boolean emergency) {
         String message = why.isEmpty() ? message(file) : why;
         return of(caller, file)
-                .thenCompose(read -> update(
-                        caller,
-                        file,
-                        read,
-                        1,
-                        draft -> draft.version.change() == null
-                                ? findAttempt(caller, file, draft.base, message)
-                                : save(caller, file, draft, draft.text, message).thenApply(Optional::of)))
+                .thenCompose(
+                        read -> update(caller, file, read, 1, draft -> prepareRelease(caller, file, draft, message)))
                 .thenCompose(found -> found.isEmpty()
                         ? CompletableFuture.completedFuture(null)
-                        : submitAndRelease(caller, file.environment(), found.get(), emergency));
+                        : submitAndRelease(caller, file.environment(), found.get(), emergency, 1));
     }
 
-    /** A release that was refused leaves its change behind, under its message. A change with another message may be unrelated. */
+    /** Returns the change to release, with this message. A new message never restarts a review. */
+    private CompletableFuture<Optional<Change>> prepareRelease(
+            Principal caller, Coordinate file, Draft draft, String message) {
+        Change change = draft.version.change();
+        if (change == null) return findAttempt(caller, file, draft.base, message);
+        requireNotScheduled(file.environment(), change);
+        if (change.state() != ChangeState.DRAFT && change.message().equals(message))
+            return CompletableFuture.completedFuture(Optional.of(change));
+        if (change.state() == ChangeState.REVIEW || !change.approvers().isEmpty())
+            throw refuseOtherMessage(file, change);
+        return save(caller, file, draft, draft.text, message).thenApply(Optional::of);
+    }
+
+    /** Finds the change of a refused release by its message, if its id is random. A change with another message may be unrelated. */
     private CompletableFuture<Optional<Change>> findAttempt(
             Principal caller, Coordinate file, long base, String message) {
         ChangeEdit edit = new ChangeEdit(file.application(), file.cluster(), file.file(), false, base);
         Predicate<Change> same = each -> UNRELEASED.contains(each.state())
                 && each.dueMillis() == 0
                 && each.author().equals(caller.name())
-                && each.edits().equals(List.of(edit));
+                && each.edits().equals(List.of(edit))
+                && !holdsDraft(file.environment(), each);
         return changes.find(caller, file.environment(), same).thenApply(pending -> {
             Optional<Change> attempt = pending.stream()
                     .filter(each -> each.message().equals(message))
                     .findFirst();
             if (attempt.isPresent() || pending.isEmpty()) return attempt;
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "Nothing was released. Your edits are in change "
-                            + pending.get(0).id() + " of " + file.environment()
-                            + ". Release that change, or repeat the earlier request with the same title and comment.");
+            throw refuseOtherMessage(file, pending.get(0));
         });
     }
 
-    private CompletableFuture<?> submitAndRelease(
-            Principal caller, String environment, Change change, boolean emergency) {
-        CompletableFuture<Change> submission = change.state() == ChangeState.DRAFT
+    private static AttuneException refuseOtherMessage(Coordinate file, Change pending) {
+        return new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "Nothing was released. Your edits are in change " + pending.id() + " of " + file.environment()
+                        + ". Release that change, or repeat the earlier request with the same title and comment.");
+    }
+
+    /** Advances a change until it is released. Other requests may edit, reopen, submit or release it between the steps. */
+    private CompletableFuture<Change> submitAndRelease(
+            Principal caller, String environment, Change change, boolean emergency, int attempt) {
+        if (change.state() == ChangeState.RELEASED || change.state() == ChangeState.RELEASING)
+            return CompletableFuture.completedFuture(change);
+        if (change.state() == ChangeState.REVIEW)
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Somebody has to approve change " + change.id() + " of " + environment + " first."
+                            + (emergency ? " isEmergencyPublish does not bypass approvals." : ""));
+        if (attempt > ATTEMPTS_MAX) throw createConflict();
+        boolean submits = change.state() == ChangeState.DRAFT;
+        CompletableFuture<Change> step = submits
                 ? changes.submit(caller, environment, change.id())
-                : CompletableFuture.completedFuture(change);
-        return submission.thenCompose(submitted -> {
-            if (submitted.state() != ChangeState.APPROVED)
-                throw new AttuneException(
-                        ErrorCode.FAILED_PRECONDITION,
-                        "Somebody has to approve change " + change.id() + " of " + environment + " first."
-                                + (emergency ? " isEmergencyPublish does not bypass approvals." : ""));
-            return changes.release(caller, environment, change.id());
-        });
+                : changes.release(caller, environment, change.id());
+        return step.handle((next, failure) -> {
+                    if (failure == null)
+                        return submits ? submitAndRelease(caller, environment, next, emergency, attempt) : step;
+                    if (!hasCode(failure, ErrorCode.CONFLICT) && !hasCode(failure, ErrorCode.FAILED_PRECONDITION))
+                        return step;
+                    // An edit of a draft modifies only its text, so the change itself can be equal.
+                    return changes.get(caller, environment, change.id())
+                            .thenCompose(now -> submits || !now.equals(change)
+                                    ? submitAndRelease(caller, environment, now, emergency, attempt + 1)
+                                    : step);
+                })
+                .thenCompose(Function.identity());
     }
 }

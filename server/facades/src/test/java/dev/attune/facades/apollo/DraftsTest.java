@@ -1,0 +1,207 @@
+package dev.attune.facades.apollo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Role;
+import dev.attune.centre.audit.Audit;
+import dev.attune.centre.changes.ChangeService;
+import dev.attune.centre.files.FileService;
+import dev.attune.centre.files.FileWrites;
+import dev.attune.centre.files.SettingsService;
+import dev.attune.centre.instances.InstanceDirectory;
+import dev.attune.centre.keyspace.Keyspace;
+import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.keyspace.StoreKeyspace;
+import dev.attune.centre.rollouts.GuardCheck;
+import dev.attune.centre.rollouts.RolloutNode;
+import dev.attune.centre.rollouts.RolloutParts;
+import dev.attune.centre.secrets.SecretKeys;
+import dev.attune.centre.secrets.Secrets;
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.change.ChangeState;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.facades.RunningFacade;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.store.Command;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Runs one request in the middle of another, before each of its keyspace calls in turn. */
+final class DraftsTest {
+    private static final Principal AUTHOR = RunningFacade.ADMIN;
+    private static final Principal REVIEWER = new Principal("reviewer", Optional.of(Role.ADMIN), "reviewer");
+
+    private final StoreKeyspace store = new StoreKeyspace();
+    private final ScheduledExecutorService workers = Executors.newScheduledThreadPool(2);
+    private final AtomicInteger callsLeft = new AtomicInteger(-1);
+    private volatile Supplier<CompletableFuture<?>> interruption = () -> CompletableFuture.completedFuture(null);
+    private volatile Coordinate file = new Coordinate("prod", "orders", "default", "a.properties");
+    private SettingsService settings;
+    private ChangeService changes;
+    private Drafts drafts;
+
+    @BeforeEach
+    void start() {
+        Keyspace keyspace = (Keyspace) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Keyspace.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "read" ->
+                        interruptIfDue()
+                                .thenCompose(done -> store.read((Operation) arguments[0], (ReadLevel) arguments[1]));
+                    case "write" -> interruptIfDue().thenCompose(done -> store.write((Command) arguments[0]));
+                    default ->
+                        method.isDefault()
+                                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                                : method.invoke(store, arguments);
+                });
+        Clock clock = Clock.systemUTC();
+        Audit audit = new Audit(clock);
+        FileWrites writes =
+                new FileWrites(keyspace, clock, FileService.TEXT_BYTES_MAX, new Secrets(SecretKeys.none()), workers);
+        var node = new RolloutNode.Dependencies(
+                store,
+                workers,
+                workers,
+                () -> false,
+                clock,
+                MemoryBudget.ofHeap().rollouts());
+        var rollouts =
+                new RolloutParts(node, writes, InstanceDirectory.ofSingleNode(store, clock), audit, GuardCheck.NONE);
+        settings = new SettingsService(new KeyspaceClient(store), audit);
+        changes = new ChangeService(new KeyspaceClient(keyspace), writes, rollouts.service(), audit, clock);
+        drafts = new Drafts(new FileService(writes), changes, Runnable::run);
+    }
+
+    @AfterEach
+    void stop() {
+        store.close();
+        workers.shutdownNow();
+    }
+
+    private CompletableFuture<?> interruptIfDue() {
+        return callsLeft.getAndDecrement() == 0 ? interruption.get() : CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<Change> append(String line) {
+        return drafts.edit(AUTHOR, file, text -> Bytes.utf8(text.toUtf8() + line));
+    }
+
+    private CompletableFuture<?> release(String title) {
+        return drafts.release(AUTHOR, file, title, false);
+    }
+
+    private String readReleased() {
+        return drafts.released(AUTHOR, file).join().text().toUtf8();
+    }
+
+    private void interleave(
+            boolean submitted, Supplier<CompletableFuture<?>> outer, Supplier<CompletableFuture<?>> inner) {
+        interruption = inner;
+        for (int call = 0; ; call++) {
+            file = new Coordinate("env" + call, "orders", "default", "a.properties");
+            String id = append("a=1\n").join().id();
+            if (submitted) changes.submit(AUTHOR, file.environment(), id).join();
+            callsLeft.set(call);
+
+            outer.get().join();
+
+            if (callsLeft.getAndSet(-1) >= 0) {
+                assertThat(call).isGreaterThan(3);
+                return;
+            }
+            assertThat(readReleased()).as("call %d", call).startsWith("a=1\n");
+            release("next").join();
+            assertThat(readReleased()).as("call %d", call).isEqualTo("a=1\nb=2\n");
+            assertThat(changes.find(AUTHOR, file.environment(), each -> each.state() != ChangeState.RELEASED)
+                            .join())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void editDuringARelease_isInThatReleaseOrTheNext() {
+        interleave(false, () -> release("first"), () -> append("b=2\n"));
+    }
+
+    @Test
+    void releaseDuringAnEdit_losesNothing() {
+        interleave(false, () -> append("b=2\n"), () -> release("first"));
+    }
+
+    @Test
+    void releaseWhileAnEditReopensTheChange_losesNothing() {
+        interleave(true, () -> append("b=2\n"), () -> release(""));
+    }
+
+    @Test
+    void concurrentReleases_bothSucceed() {
+        interleave(false, () -> release("first"), () -> release("second").thenCompose(done -> append("b=2\n")));
+    }
+
+    private void approve(String id) {
+        assertThatThrownBy(() -> release("first").join()).hasMessageContaining("has to approve change " + id);
+        changes.texts(REVIEWER, "prod", id).join();
+        changes.approve(REVIEWER, "prod", id, "").join();
+    }
+
+    @Test
+    void editOfAnApprovedChange_needsANewReview_unlessItHasNoEffect() {
+        settings.put(AUTHOR, "prod", new EnvironmentSettings(1, List.of(), 0, 0))
+                .join();
+        String id = append("a=1\n").join().id();
+        approve(id);
+
+        append("b=2\n").join();
+
+        assertThatThrownBy(() -> release("first").join()).hasMessageContaining("has to approve");
+        assertThatThrownBy(() -> changes.approve(REVIEWER, "prod", id, "").join())
+                .hasCauseInstanceOf(AttuneException.class);
+        approve(id);
+        append("").join();
+        assertThatThrownBy(() -> append("c=\\uZZ\n").join()).hasCauseInstanceOf(AttuneException.class);
+        release("first").join();
+        assertThat(readReleased()).isEqualTo("a=1\nb=2\n");
+    }
+
+    @Test
+    void editOfAScheduledChange_isRefused() {
+        String id = append("a=1\n").join().id();
+        changes.submit(AUTHOR, "prod", id).join();
+        changes.schedule(AUTHOR, "prod", id, 1, null).join();
+
+        assertThatThrownBy(() -> append("b=2\n").join()).hasMessageContaining("is scheduled");
+    }
+
+    @Test
+    void draftOfAnEarlierVersion_isContinued() {
+        var text = new ChangeService.Text(
+                new ChangeEdit("orders", "default", "a.properties", false, 0), Bytes.utf8("a=1\n"));
+        changes.create(AUTHOR, "prod", "Edited by Apollo's API: " + file, List.of(text))
+                .join();
+
+        append("b=2\n").join();
+        release("first").join();
+
+        assertThat(readReleased()).isEqualTo("a=1\nb=2\n");
+    }
+}

@@ -27,6 +27,7 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
     private final PeerOptions options;
     private final Handshake handshake;
     private final FrameDecoder decoder;
+    private final SendQueueMeter queued;
     private @Nullable MemberId peer;
     private @Nullable Future<?> helloDeadline;
 
@@ -35,6 +36,7 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
         this.options = options;
         this.handshake = handshake;
         this.decoder = decoder;
+        this.queued = transport.createQueueMeter();
     }
 
     @Override
@@ -100,12 +102,20 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
         else if (result == null || result.length > options.frameBytesMax() - 64)
             response.setFailure(describe(new AttuneException(
                     ErrorCode.TOO_LARGE, "answer: " + (result == null ? "none" : result.length + " bytes"))));
+        else if (!queued.tryAdd(result.length))
+            // As after a timeout, the request may have taken effect.
+            response.setFailure(describe(new AttuneException(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    "member " + options.self() + " dropped its response, because its send queue is full")));
         else response.setPayload(UnsafeByteOperations.unsafeWrap(result));
+        int counted = response.getPayload().size();
         Frame frame = Frame.newBuilder().setResponse(response).build();
         channel.eventLoop().execute(() -> {
             if (channel.isActive())
                 channel.writeAndFlush(FrameEncoder.encode(channel.alloc(), frame))
-                        .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+                        .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
+                        .addListener(sent -> queued.remove(counted));
+            else queued.remove(counted);
         });
     }
 

@@ -60,6 +60,7 @@ public final class NettyPeerTransport implements PeerTransport {
     private static final int ENVELOPE_BYTES_MAX = 64;
 
     private final PeerOptions options;
+    private final AtomicLong queuedBytes = new AtomicLong();
     private final AddressBook addresses;
     private final HostNames names;
     private final Handshake handshake;
@@ -160,6 +161,10 @@ public final class NettyPeerTransport implements PeerTransport {
 
     private static CompletableFuture<byte[]> failed(ErrorCode code, String message) {
         return CompletableFuture.failedFuture(new AttuneException(code, message));
+    }
+
+    SendQueueMeter createQueueMeter() {
+        return new SendQueueMeter(queuedBytes, options.queueBytesMax());
     }
 
     private OutboundLink link(MemberId to) {

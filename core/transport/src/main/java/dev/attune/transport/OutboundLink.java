@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,7 @@ final class OutboundLink {
     private final MemberId to;
     private final EventLoop loop;
     private final Queue<OutboundCall> queue = new ConcurrentLinkedQueue<>();
-    private final AtomicLong queuedBytes = new AtomicLong();
+    private final SendQueueMeter queued;
     private final AtomicBoolean drainPending = new AtomicBoolean();
 
     // Below: the event loop's own.
@@ -67,14 +66,12 @@ final class OutboundLink {
         this.handshake = handshake;
         this.to = to;
         this.loop = loop;
+        this.queued = transport.createQueueMeter();
     }
 
     /** Queues a frame; false when the peer has too much waiting already. */
     boolean offer(OutboundCall call) {
-        if (queuedBytes.addAndGet(call.bytes) > options.queueBytesMax()) {
-            queuedBytes.addAndGet(-call.bytes);
-            return false;
-        }
+        if (!queued.tryAdd(call.bytes)) return false;
         queue.add(call);
         if (drainPending.compareAndSet(false, true)) schedule(this::drain);
         return true;
@@ -115,20 +112,20 @@ final class OutboundLink {
 
     private void failQueued(String reason) {
         for (OutboundCall call = queue.poll(); call != null; call = queue.poll()) {
-            queuedBytes.addAndGet(-call.bytes);
+            queued.remove(call.bytes);
             call.fail(reason);
         }
     }
 
     private boolean write(Channel open, OutboundCall call) {
-        if (!call.leave()) {
-            queuedBytes.addAndGet(-call.bytes);
+        Frame frame = call.takeFrame();
+        if (frame == null) {
+            queued.remove(call.bytes);
             return false;
         }
         if (call.answer != null) awaited.put(call.id, call);
         pulse.said(call.bytes);
-        open.write(FrameEncoder.encode(open.alloc(), call.frame))
-                .addListener(done -> queuedBytes.addAndGet(-call.bytes));
+        open.write(FrameEncoder.encode(open.alloc(), frame)).addListener(done -> queued.remove(call.bytes));
         return true;
     }
 
@@ -192,7 +189,7 @@ final class OutboundLink {
         retryAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait);
         backoffMillis = Math.min(BACKOFF_MILLIS_MAX, backoffMillis * 2);
         for (OutboundCall call = held.poll(); call != null; call = held.poll()) {
-            queuedBytes.addAndGet(-call.bytes);
+            queued.remove(call.bytes);
             call.fail(reason);
         }
         var lost = new java.util.ArrayList<>(awaited.values());

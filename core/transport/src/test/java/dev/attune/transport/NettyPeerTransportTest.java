@@ -72,6 +72,29 @@ final class NettyPeerTransportTest extends TransportContract {
     }
 
     @Test
+    void responsesBeyondTheQueueLimit_becomeFailures_andLaterOnesAreSent() throws Exception {
+        MemberId c = new MemberId("c");
+        CompletableFuture<byte[]> response = new CompletableFuture<>();
+        peers.start(
+                        c,
+                        options -> new PeerOptions(
+                                options.self(), options.clusterId(), options.listen(), options.tls(), 2048, 4096))
+                .serve(1, (from, message) -> {
+                    if (message.length == 2) response.complete(new byte[1900]);
+                    return response;
+                });
+
+        var first = member(A).call(c, 1, new byte[0], Duration.ofSeconds(30));
+        var second = member(A).call(c, 1, new byte[1], Duration.ofSeconds(30));
+        var third = member(A).call(c, 1, new byte[2], Duration.ofSeconds(30));
+
+        assertThat(first.join()).isEqualTo(second.join()).hasSize(1900);
+        assertThat(codeOf(third)).isEqualTo(ErrorCode.OUTCOME_UNKNOWN);
+        assertThat(member(A).call(c, 1, new byte[0], Duration.ofSeconds(30)).join())
+                .hasSize(1900);
+    }
+
+    @Test
     void oversizedRequest_isRefusedBeforeItIsSent() throws Exception {
         assertThat(codeOf(member(A).call(B, 1, new byte[10 << 20], Duration.ofSeconds(1))))
                 .isEqualTo(ErrorCode.TOO_LARGE);

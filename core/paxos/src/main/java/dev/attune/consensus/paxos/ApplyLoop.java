@@ -95,11 +95,16 @@ final class ApplyLoop {
         return backlog.isFull();
     }
 
-    void chosen(List<Effects.Chosen> entries) {
+    /** Counts chosen entries, which may still wait for the disk before they are passed to {@link #chosen}. */
+    void addToBacklog(List<Effects.Chosen> entries) {
+        if (entries.isEmpty()) return;
         backlog.add(
                 entries.get(entries.size() - 1).entry().slot(),
                 entries.size(),
                 entries.stream().mapToLong(each -> each.entry().bytes()).sum());
+    }
+
+    void chosen(List<Effects.Chosen> entries) {
         execute(() -> {
             for (int from = 0; from < entries.size(); ) {
                 int to = from;

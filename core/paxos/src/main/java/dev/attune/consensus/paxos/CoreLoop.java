@@ -123,6 +123,7 @@ final class CoreLoop {
         if (!effects.writes().isEmpty() || !effects.sendOnceDurable().isEmpty()) disk.submit(effects);
         if (input instanceof Input.Persisted persisted)
             while (!undurable.isEmpty() && undurable.peekFirst().step() <= persisted.step()) undurable.removeFirst();
+        applies.addToBacklog(effects.chosen());
         chosen.addAll(effects.chosen());
         release();
         for (Fact fact : effects.facts()) listener.fact(fact);

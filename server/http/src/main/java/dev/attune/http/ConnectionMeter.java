@@ -21,6 +21,8 @@ import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.net.impl.VertxHandler;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
@@ -48,12 +50,16 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
     private final PipelineMeter pipelined;
     // With HTTP/1, each request replaces the previous one.
     private final Map<Integer, Long> bytesByStream = new HashMap<>();
+    // Work retains its request after the client has gone. These futures do not fail.
+    private final Map<Integer, CompletableFuture<?>> workByStream = new HashMap<>();
+    private final Executor loop;
     private long requestBytes;
     private int protocolBytes;
     // 0 unless the connection uses HTTP/2.
     private int streamBytes;
 
     private ConnectionMeter(MemoryBudget memory, Channel channel) {
+        loop = channel.eventLoop();
         pipelined = new PipelineMeter(channel, memory.requests());
         protocolBytes = channel.pipeline().get(SslHandler.class) != null ? TLS_BYTES : 0;
         connection = memory.connections().reservation();
@@ -109,6 +115,16 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
         }
     }
 
+    /** Keeps an admitted request and its connection counted until {@code work} completes, even if the client cancels it. */
+    static void holdUntil(HttpServerRequest raw, CompletableFuture<?> work) {
+        if (work.isDone()) return;
+        ConnectionMeter meter =
+                ((ConnectionBase) raw.connection()).channel().attr(KEY).get();
+        int stream = meter.streamBytes == 0 ? ONLY_STREAM : (int) raw.streamId();
+        if (meter.bytesByStream.containsKey(stream))
+            meter.workByStream.put(stream, work.handle((done, failure) -> true));
+    }
+
     private static ConnectionMeter find(Channel channel, MemoryBudget memory) {
         ConnectionMeter known = channel.attr(KEY).get();
         if (known != null) return known;
@@ -116,11 +132,16 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
         ChannelHandlerContext http1 = channel.pipeline().context(VertxHandler.class);
         if (http1 != null) channel.pipeline().addBefore(http1.name(), null, meter.pipelined);
         channel.attr(KEY).set(meter);
-        channel.closeFuture().addListener(closed -> {
-            meter.connection.close();
-            meter.requests.close();
-        });
+        channel.closeFuture().addListener(closed -> meter.closeAfterWork());
         return meter;
+    }
+
+    private void closeAfterWork() {
+        CompletableFuture.allOf(workByStream.values().toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> {
+                    connection.close();
+                    requests.close();
+                });
     }
 
     private void count(int stream, @Nullable String uri, MultiMap headers) {
@@ -137,7 +158,17 @@ final class ConnectionMeter extends Http2ConnectionAdapter {
 
     @Override
     public void onStreamClosed(Http2Stream stream) {
-        Long bytes = bytesByStream.remove(stream.id());
+        releaseAfterWork(stream.id());
+    }
+
+    private void releaseAfterWork(int stream) {
+        CompletableFuture<?> work = workByStream.get(stream);
+        if (work != null && !work.isDone()) {
+            work.thenRunAsync(() -> releaseAfterWork(stream), loop);
+            return;
+        }
+        workByStream.remove(stream);
+        Long bytes = bytesByStream.remove(stream);
         if (bytes != null) resize(requestBytes - bytes);
     }
 

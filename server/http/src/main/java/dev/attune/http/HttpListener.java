@@ -202,9 +202,14 @@ public final class HttpListener implements AutoCloseable {
     }
 
     private void run(HttpServerRequest raw, Reservation body, Request request) {
+        if (raw.response().closed() && request.isReadOnly()) {
+            body.close();
+            return;
+        }
         if (raw.response().closed()) request.abandon();
         else raw.response().closeHandler(gone -> request.abandon());
         CompletableFuture<RequestRunner.Counted> handled = runner.run(request);
+        ConnectionMeter.holdUntil(raw, handled);
         handled.whenComplete((done, failure) -> {
             // An open stream retains its request, whose body is no longer counted.
             if (failure == null && done.reply().events() != null) request.dropBody();
@@ -295,7 +300,9 @@ public final class HttpListener implements AutoCloseable {
 
     private CompletableFuture<Principal> authenticate(HttpServerRequest raw) {
         Credential credential = table.facadeOf(raw.path()).credential();
-        return authenticate(raw.remoteAddress(), () -> credential.caller(raw, authorizer));
+        var caller = authenticate(raw.remoteAddress(), () -> credential.caller(raw, authorizer));
+        ConnectionMeter.holdUntil(raw, caller);
+        return caller;
     }
 
     /** Fails only through its result. */

@@ -26,6 +26,7 @@ final class SharedConnectionTest {
     private static final int CANCELLED = 600;
 
     private final RunningListener running = new RunningListener();
+    private final CompletableFuture<Reply> pending = new CompletableFuture<>();
     private final AtomicBoolean ended = new AtomicBoolean();
     private final CompletableFuture<SseStream> stream = new CompletableFuture<>();
 
@@ -33,7 +34,7 @@ final class SharedConnectionTest {
     void routes() {
         running.table.add(Route.put(
                 "/text", Permission.PUBLIC, "put", request -> Reply.empty(204).now()));
-        running.table.add(Route.get("/never", Permission.PUBLIC, "never", request -> new CompletableFuture<>()));
+        running.table.add(Route.get("/never", Permission.PUBLIC, "never", request -> pending));
         running.table.add(Route.get("/events", Permission.PUBLIC, "events", request -> Reply.events(opened -> {
                     opened.onClose(() -> ended.set(true));
                     stream.complete(opened);
@@ -72,7 +73,7 @@ final class SharedConnectionTest {
     }
 
     @Test
-    void streamsAboveTheirShare_areRefused_andClosedOnesAreReleased() throws Exception {
+    void streamsAboveTheirShare_areRefused_andCancelledOnesCountUntilTheirWorkEnds() throws Exception {
         running.budgetBytes.set(200_000);
         var share = running.streams.memory().subscriptions();
         int port = running.listen(HttpOptions.loopback(0));
@@ -87,6 +88,9 @@ final class SharedConnectionTest {
         assertThat(get(open.get(49).response()).statusCode()).isEqualTo(429);
         others.close();
         open.forEach(HttpClientRequest::reset);
+        get(open.get(0).connection().ping(Buffer.buffer(new byte[8])));
+        assertThat(share.used()).isGreaterThan(10_000);
+        pending.complete(Reply.empty(204));
         await().until(() -> share.used() == 0);
         requireStreamAlive(follow(client, port));
     }

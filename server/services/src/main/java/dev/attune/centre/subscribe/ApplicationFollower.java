@@ -72,7 +72,7 @@ final class ApplicationFollower {
     private final IdleViews idleViews = new IdleViews();
     private final Set<Subscriber> everyone = new LinkedHashSet<>();
     /** Arrived, and not yet part of a load or barrier. */
-    private List<Subscriber> arrived = new ArrayList<>();
+    private Set<Subscriber> arrived = new LinkedHashSet<>();
     /** Waiting for the state to reach their target. */
     private final Set<Subscriber> waiting = new LinkedHashSet<>();
     /** Owed a directive of a rollout. */
@@ -129,6 +129,7 @@ final class ApplicationFollower {
             if (subscriber.isClosed()) return;
             everyone.add(subscriber);
             arrived.add(subscriber);
+            subscriber.batch = arrived;
             admitArrived();
         });
     }
@@ -196,9 +197,10 @@ final class ApplicationFollower {
         lane.execute(() -> {
             memory.responses().cancelWait(subscriber.wake);
             everyone.remove(subscriber);
-            arrived.remove(subscriber);
+            if (subscriber.batch != null) subscriber.batch.remove(subscriber);
             waiting.remove(subscriber);
             owed.remove(subscriber);
+            subscriber.removed.complete(null);
             View view = views.get(subscriber.key);
             if (view == null) return;
             view.members.remove(subscriber);
@@ -221,16 +223,16 @@ final class ApplicationFollower {
         else if (!barrierRunning) barrier();
     }
 
-    private List<Subscriber> takeArrived() {
-        List<Subscriber> batch = arrived;
-        arrived = new ArrayList<>();
+    private Set<Subscriber> takeArrived() {
+        Set<Subscriber> batch = arrived;
+        arrived = new LinkedHashSet<>();
         return batch;
     }
 
     /** Reads everything and starts the watch behind it. */
     private void load() {
         loading = true;
-        List<Subscriber> batch = takeArrived();
+        Set<Subscriber> batch = takeArrived();
         int asked = failures;
         reader.load(state.applications(), state.held())
                 .thenApply(loaded -> {
@@ -245,7 +247,7 @@ final class ApplicationFollower {
                 }));
     }
 
-    private void loaded(ApplicationReader.Result loaded, List<Subscriber> batch) {
+    private void loaded(ApplicationReader.Result loaded, Set<Subscriber> batch) {
         long before = untold.isEmpty() ? state.revision() : told;
         Set<Coordinate> present = new HashSet<>();
         List<ApplicationState.Entry> entries = new ArrayList<>();
@@ -276,7 +278,7 @@ final class ApplicationFollower {
     /** Learns a revision that is newer than everything acknowledged before these subscribers arrived. */
     private void barrier() {
         barrierRunning = true;
-        List<Subscriber> batch = takeArrived();
+        Set<Subscriber> batch = takeArrived();
         int asked = failures;
         reader.newestRevision()
                 .whenComplete((newest, failure) -> lane.execute(() -> {
@@ -288,8 +290,9 @@ final class ApplicationFollower {
                 }));
     }
 
-    private void admit(List<Subscriber> batch, long revision, boolean linearizable) {
+    private void admit(Set<Subscriber> batch, long revision, boolean linearizable) {
         for (Subscriber each : batch) {
+            each.batch = null;
             if (each.isClosed()) continue;
             if (linearizable && each.resumeAfter > revision) {
                 each.end(

@@ -13,4 +13,8 @@ record CanarySelection(Map<Coordinate, Long> releases) {
     CanarySelection {
         releases = Map.copyOf(releases);
     }
+
+    long estimateBytes() {
+        return 40L * releases.size();
+    }
 }

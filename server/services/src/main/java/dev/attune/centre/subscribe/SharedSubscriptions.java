@@ -133,11 +133,12 @@ public final class SharedSubscriptions implements SubscriptionService {
         });
         ApplicationFollower follower = shared.follower;
         Reservation held = count(wish.estimateBytes());
-        Subscriber subscriber = new Subscriber(key, spec, wish.resumeAfterRevision(), sink, follower, () -> {
-            held.close();
-            leave(application);
-        });
-        shared.admission.admit(subscriber, follower);
+        Subscriber subscriber =
+                new Subscriber(key, spec, wish.resumeAfterRevision(), sink, follower, () -> leave(application));
+        // Queued work retains a closed subscriber.
+        shared.admission
+                .admit(subscriber, follower)
+                .whenComplete((done, failure) -> subscriber.removed.thenRun(held::close));
         return subscriber;
     }
 

@@ -5,7 +5,10 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Directive;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +33,10 @@ final class Subscriber implements SubscriptionService.Subscription {
     boolean behind;
     // Lane only. The encoded size of the update that its sink refused last.
     long refusedBytes;
+    // Lane only. The subscribers that wait with it for the same load or barrier.
+    @Nullable Set<Subscriber> batch;
+    // Completes when the follower has dropped its references.
+    final CompletableFuture<Void> removed = new CompletableFuture<>();
     // One instance, so that the subscriber waits for memory only once.
     final Runnable wake = this::resume;
     // Lane only. Directives that it has not been sent yet, one of each rollout.

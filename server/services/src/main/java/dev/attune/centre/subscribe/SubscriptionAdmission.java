@@ -32,19 +32,19 @@ final class SubscriptionAdmission {
     }
 
     /** Lets the subscriber join, or ends it with {@code TOO_LARGE} or {@code OVERLOADED}. One that resumes always joins. */
-    void admit(Subscriber subscriber, ApplicationFollower follower) {
+    CompletableFuture<Void> admit(Subscriber subscriber, ApplicationFollower follower) {
         long parsed = follower.parsedBytes();
         subscriber.large = parsed > SLOW_BYTES;
         if (subscriber.resumeAfter > 0 || (parsed > 0 && !cache.isLarge(parsed))) {
             follower.join(subscriber);
-            return;
+            return CompletableFuture.completedFuture(null);
         }
-        initialBytes
+        return initialBytes
                 .thenCompose(stored -> check(subscriber, parsed > 0 ? parsed : stored * MemoryBudget.PARSE_WEIGHT))
                 .whenComplete((admitted, failure) -> {
                     if (failure != null && Problems.unwrap(failure) instanceof AttuneException known)
                         subscriber.end(known.code(), String.valueOf(known.getMessage()));
-                    else follower.join(subscriber);
+                    else if (!subscriber.isClosed()) follower.join(subscriber);
                 });
     }
 

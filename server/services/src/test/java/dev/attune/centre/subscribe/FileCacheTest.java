@@ -65,11 +65,17 @@ final class FileCacheTest {
         Set<String> names =
                 IntStream.range(0, 4_000).mapToObj(i -> i + "f".repeat(100)).collect(Collectors.toSet());
         var wish = new SubscriptionService.Wish(InstanceSpec.of("i", "prod", "orders"), names, true, 0);
+        CompletableFuture<Void> idle = new CompletableFuture<>();
+        for (int i = 0; i < 2; i++) workers.execute(idle::join);
         var open = subscriptions.subscribe(caller, wish).apply(message -> true);
 
         assertThatThrownBy(() -> subscriptions.subscribe(caller, wish))
                 .hasMessageContaining("memory for subscriptions");
         open.close();
+        long queuedBytes = memory.subscriptions().used();
+        idle.complete(null);
+        assertThat(queuedBytes).isGreaterThanOrEqualTo(wish.estimateBytes());
+        await().until(() -> memory.subscriptions().used() < wish.estimateBytes());
         subscriptions.subscribe(caller, wish).apply(message -> true).close();
     }
 

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #writes} says. One thread.
  */
 public final class Agent {
+    private static final int FULL_REASONS = 2;
+    private static final int SHORT_REASON = 100;
+
     private final ActiveRollouts rollouts;
     private final Map<Long, Subscription> subscriptions = new LinkedHashMap<>();
     private final Map<Name, Local> byInstance = new LinkedHashMap<>();
@@ -85,9 +88,17 @@ public final class Agent {
         Rollout rollout = rollouts.find(id);
         Conversation talk = from.conversations.get(id);
         if (rollout == null || talk == null) return false;
-        if (rollout.record().step() != answer.step() || !talk.takes(answer)) return false;
+        if (rollout.record().step() != answer.step() || !talk.takes(limitReason(from, answer))) return false;
         touch(from.local);
         return true;
+    }
+
+    /** The host counts one reason per instance id, but any number of processes can use the same id. */
+    private static Answer limitReason(Subscription from, Answer answer) {
+        if (answer.reason().length() <= SHORT_REASON
+                || from.local.subscriptions.stream().limit(FULL_REASONS).anyMatch(from::equals)) return answer;
+        return new Answer(
+                answer.kind(), answer.rollout(), answer.step(), answer.reason().substring(0, SHORT_REASON) + "...");
     }
 
     /** What came due since the last call. What is returned counts as sent. */

@@ -91,7 +91,7 @@ public final class PolicyReader {
                 if (policy(fields) instanceof TuningPolicy tuning) guards.addAll(tuning.guards());
                 continue;
             }
-            for (Node each : fields.list("guards")) guards.addAll(readGuardEntry(each));
+            guards.addAll(readGuards(fields));
             fields.end();
         }
         if (guards.isEmpty()) throw new PolicyException(1, 1, "guards: none (expected: at least one)");
@@ -166,8 +166,7 @@ public final class PolicyReader {
         List<String> keys = spec.has("key") ? List.of(spec.text("key")) : spec.texts("keys");
         Method method = method(spec);
         @Nullable Expression binding = optional(spec, "binding", Result.CONDITION);
-        List<GuardSpec> guards = new ArrayList<>();
-        for (Node each : spec.list("guards")) guards.addAll(readGuardEntry(each));
+        List<GuardSpec> guards = readGuards(spec);
         TuningPolicy.Rhythm rhythm = RhythmReader.read(spec, method, steps);
         List<FreezeWindow> freezes = new ArrayList<>();
         for (Node each : spec.list("freeze")) {
@@ -286,9 +285,17 @@ public final class PolicyReader {
         return new ThresholdController.Step(at, factor, set);
     }
 
-    private List<? extends GuardSpec> readGuardEntry(Node entry) {
-        if (entry instanceof ScalarNode word && word.getValue().equals("default")) return GuardSpec.Http.defaults();
-        return List.of(guard(new Fields(entry)));
+    private List<GuardSpec> readGuards(Fields owner) {
+        List<GuardSpec> guards = new ArrayList<>();
+        boolean hasDefaults = false;
+        for (Node entry : owner.list("guards")) {
+            boolean isDefault =
+                    entry instanceof ScalarNode word && word.getValue().equals("default");
+            if (!isDefault) guards.add(guard(new Fields(entry)));
+            else if (!hasDefaults) guards.addAll(GuardSpec.Http.defaults());
+            hasDefaults |= isDefault;
+        }
+        return guards;
     }
 
     private static GuardSpec readHttpGuard(Fields fields, Guard given) {

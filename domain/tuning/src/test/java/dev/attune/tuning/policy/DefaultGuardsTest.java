@@ -37,6 +37,12 @@ class DefaultGuardsTest {
     private static final long STEP = 10_000;
     private static final int STEPS_MAX = 60;
 
+    @Test
+    void repeatedDefault_countsOnce() {
+        assertThat(new PolicyReader(new Language()).guards("guards: [default, default]"))
+                .isEqualTo(GUARDS);
+    }
+
     private enum Effect {
         NONE,
         ERRORS,

@@ -27,7 +27,6 @@ import dev.attune.tuning.verdict.StageJudge;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -96,11 +95,11 @@ final class StageWatch {
         long minimum = progressive.stages().get(stage).minimumMillis();
         StageVerdict worst = new StageVerdict(Verdict.OK, "nobody has the release in this stage", List.of());
         boolean none = true;
-        List<ObjectNode> shown = new ArrayList<>();
+        EvidenceCollector shown = new EvidenceCollector();
         for (SignalScope scope : sides.byScope().keySet()) {
             if (sides.count(scope, ComparisonSide.CANARY) == 0) continue;
             StageVerdict one = judge(sides, scope, minimum, nowMillis);
-            shown.add(json(scope, sides, one));
+            shown.add(one.verdict(), json(scope, sides, one));
             if (none || one.verdict().compareTo(worst.verdict()) > 0) worst = one;
             none = false;
         }
@@ -267,16 +266,16 @@ final class StageWatch {
     }
 
     private Bytes evidence(
-            RolloutRecord record, Judgement judgement, String reason, List<ObjectNode> shown, long nowMillis) {
+            RolloutRecord record, Judgement judgement, String reason, EvidenceCollector shown, long nowMillis) {
         ObjectNode json = Json.object()
                 .put("step", record.step())
                 .put("stage", stage + 1)
                 .put("judgement", judgement.name())
-                .put("reason", reason)
+                .put("reason", shown.annotate(reason))
                 .put("at", Instant.ofEpochMilli(nowMillis).toString())
                 .put("changed", Instant.ofEpochMilli(changedAtMillis).toString());
         ArrayNode applications = json.putArray("applications");
-        shown.forEach(applications::add);
+        shown.applications().forEach(applications::add);
         return Json.write(json);
     }
 }

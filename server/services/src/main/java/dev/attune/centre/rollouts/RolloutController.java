@@ -122,6 +122,7 @@ final class RolloutController {
 
     private void step(RolloutId id, Rollout rollout, Led one) {
         RolloutRecord record = rollout.record();
+        if (record.phase() != Phase.PENDING) one.concerned = null;
         if (record.phase() == Phase.PENDING && one.concerned == null) {
             enrol(rollout, one);
             return;

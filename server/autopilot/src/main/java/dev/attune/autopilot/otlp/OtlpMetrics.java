@@ -25,6 +25,8 @@ import java.util.TreeMap;
  * histograms of both kinds as spreads by the middles of their buckets, summaries as the quantiles they tell.
  */
 final class OtlpMetrics {
+    private static final int NAME_AND_UNIT_MAX = 4_096;
+
     private static final double ENDED = Double.longBitsToDouble(Sample.STALE_MARKER);
     private static final int NO_RECORDED_VALUE = 1;
 
@@ -65,6 +67,10 @@ final class OtlpMetrics {
     private void metric(Metric metric) {
         if (metric.getName().isEmpty()) {
             received.refuse(1, "a metric without a name");
+            return;
+        }
+        if (metric.getName().length() + metric.getUnit().length() > NAME_AND_UNIT_MAX) {
+            received.refuse(1, "a metric whose name and unit exceed " + NAME_AND_UNIT_MAX + " characters");
             return;
         }
         switch (metric.getDataCase()) {

@@ -121,29 +121,28 @@ public final class OtlpRoutes implements Routes {
                             + " bytes, this node's limit for one export (derived from ATTUNE_HEAP)");
         long room = Math.min(bytesMax, (long) request.body().size() * (encoding.isEmpty() ? 1 : INFLATION_GUESS));
         Reservation held = memory.exports().reservation();
-        BiFunction<byte[], Long, Received> decode = (plain, limit) -> {
+        BiFunction<Integer, Long, Received> decode = (size, limit) -> {
             ExportMemory decoded = new ExportMemory(limit, held);
+            // The decompressed body, and then the strings of the message.
+            decoded.count(size);
+            byte[] plain = GzipDecoder.decode(request.body(), encoding, size);
             Received received = reader.read(parse(plain, json, into, decoded), senders, decoded);
             decoded.retainOnly(received);
             return received;
         };
         return signals.reading(request.principal(), room, () -> {
-                    byte[] plain = GzipDecoder.plain(request.body(), encoding, bytesMax);
+                    int size = GzipDecoder.measure(request.body(), encoding, bytesMax);
                     try {
-                        if (plain.length < LARGE_BYTES)
-                            return CompletableFuture.completedFuture(decode.apply(plain, SMALL_DECODED_BYTES));
+                        if (size < LARGE_BYTES)
+                            return CompletableFuture.completedFuture(decode.apply(size, SMALL_DECODED_BYTES));
                     } catch (AttuneException e) {
                         // A small body that expands is large work too.
                         if (e.code() != ErrorCode.TOO_LARGE) throw e;
                         held.resize(0);
                     }
                     if (LargeWork.isBacklogged()) throw LargeWork.refusal();
-                    // Decompressed again, so that only the body waits in the queue.
                     return CompletableFuture.supplyAsync(
-                            () -> decode.apply(
-                                    GzipDecoder.plain(request.body(), encoding, bytesMax),
-                                    2 * memory.parsing().limit()),
-                            LargeWork::execute);
+                            () -> decode.apply(size, 2 * memory.parsing().limit()), LargeWork::execute);
                 })
                 .thenCompose(reading -> reading)
                 .thenCompose(received -> {
@@ -168,8 +167,7 @@ public final class OtlpRoutes implements Routes {
     }
 
     private static Message parse(byte[] plain, boolean json, Message.Builder into, ExportMemory memory) {
-        // The strings of the message.
-        memory.count(plain.length);
+
         try {
             if (!json) {
                 memory.countProtobuf(plain, into.getDescriptorForType());

@@ -3,6 +3,8 @@ package dev.attune.autopilot.prometheus;
 import dev.attune.autopilot.scrape.BoundedText;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.tuning.signal.ExternalQuery;
 import dev.attune.tuning.signal.PromQlTemplate;
 import java.math.BigDecimal;
@@ -30,10 +32,12 @@ public final class PrometheusClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int RESPONSE_BYTES_MAX = 64 << 10;
 
+    private static final int RECEIVING_BYTES_MAX = 4 << 20;
     private static final int RULES_BYTES_MAX = 4 << 20;
     private static final Duration RULES_VALIDITY = Duration.ofSeconds(30);
 
     private final Map<PrometheusServer, CachedRules> rules = new HashMap<>();
+    private final MemoryShare receiving = new MemoryShare("PromQL responses", () -> RECEIVING_BYTES_MAX);
     private volatile Map<String, PrometheusServer> servers = Map.of();
     // Created on first use, because it loads all of TLS.
     private @Nullable HttpClient http;
@@ -71,8 +75,10 @@ public final class PrometheusClient {
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(form));
         server.headers().forEach(request::setHeader);
-        return http().sendAsync(request.build(), head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT))
+        Reservation held = receiving.reservation();
+        return http().sendAsync(request.build(), head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT, held::tryResize))
                 .thenApply(response -> PrometheusResponse.parse(response.statusCode(), response.body()))
+                .whenComplete((response, failure) -> held.close())
                 .exceptionally(failure -> describe(server, Problems.unwrap(failure)));
     }
 
@@ -104,6 +110,8 @@ public final class PrometheusClient {
         LOG.debug("event=prometheus-query-failed server={}", server, cause);
         if (cause instanceof HttpTimeoutException || cause instanceof TimeoutException)
             return PrometheusResponse.failure("Prometheus did not respond within " + TIMEOUT.toSeconds() + " s");
+        if (String.valueOf(cause.getMessage()).contains(BoundedText.NO_MEMORY))
+            return PrometheusResponse.failure("too many large results arrived at once");
         if (String.valueOf(cause.getMessage()).contains("more than " + RESPONSE_BYTES_MAX))
             return PrometheusResponse.failure("the result is too large (expected: one series; use sum or max)");
         return PrometheusResponse.failure(

@@ -16,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives a body as text, and breaks off when it is longer, or takes longer, than it may. */
 public final class BoundedText implements HttpResponse.BodySubscriber<String> {
+    /** The message of the failure when there is no memory for the body. */
+    public static final String NO_MEMORY = "body: the memory for receiving it is full";
+
     private final int bytesMax;
     private final Duration timeMax;
     private final LongPredicate reserve;
     private final CompletableFuture<String> text = new CompletableFuture<>();
-    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private ByteArrayOutputStream received = new ByteArrayOutputStream();
     private Flow.@Nullable Subscription subscription;
 
     public BoundedText(int bytesMax, Duration timeMax) {
@@ -28,7 +31,7 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
     }
 
     /** @param reserve returns whether there is memory for a body of this size */
-    BoundedText(int bytesMax, Duration timeMax, LongPredicate reserve) {
+    public BoundedText(int bytesMax, Duration timeMax, LongPredicate reserve) {
         this.reserve = reserve;
         this.bytesMax = bytesMax;
         this.timeMax = timeMax;
@@ -59,7 +62,7 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
                 return;
             }
             if (!reserve.test((long) received.size() + part.remaining())) {
-                text.completeExceptionally(new IOException("body: the memory for scrapes is full"));
+                text.completeExceptionally(new IOException(NO_MEMORY));
                 return;
             }
             byte[] bytes = new byte[part.remaining()];
@@ -76,6 +79,9 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
 
     @Override
     public void onComplete() {
-        text.complete(received.toString(StandardCharsets.UTF_8));
+        String whole = received.toString(StandardCharsets.UTF_8);
+        // Only one copy is counted while the text waits to be parsed.
+        received = new ByteArrayOutputStream();
+        text.complete(whole);
     }
 }

@@ -85,7 +85,7 @@ public final class LogObject {
     /** What happened: its message with the stack trace; without a message, all fields that say more than where and when. */
     public static String text(JsonNode object) {
         if (object.isValueNode()) return object.asText("");
-        if (!object.isObject()) return object.toString();
+        if (!object.isObject()) return JsonPrefix.write(object, LogLine.TEXT_MAX);
         String text = first(object, TEXTS);
         if (text.isEmpty()) text = fields(object);
         // The line is truncated before the stack trace, and searching a long text for it takes quadratic time.
@@ -103,7 +103,8 @@ public final class LogObject {
             all.add(each.getKey() + "="
                     + (each.getValue().isTextual()
                             ? each.getValue().asText()
-                            : each.getValue().toString()));
+                            : JsonPrefix.write(each.getValue(), LogLine.TEXT_MAX)));
+            if (all.length() >= LogLine.TEXT_MAX) break;
         }
         return all.toString();
     }

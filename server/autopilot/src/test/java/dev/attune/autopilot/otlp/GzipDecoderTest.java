@@ -14,6 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class GzipDecoderTest {
+    private static byte[] decode(Bytes body, String encoding, int bytesMax) {
+        return GzipDecoder.decode(body, encoding, GzipDecoder.measure(body, encoding, bytesMax));
+    }
+
     static Bytes gzip(byte[] plain) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {
@@ -25,26 +29,25 @@ final class GzipDecoderTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 1023, 1024, 1025, 99_999, 100_000})
     void bodyWithinTheBound_isInflated(int size) throws IOException {
-        assertThat(GzipDecoder.plain(gzip(new byte[size]), "gzip", 100_000)).hasSize(size);
-        assertThat(GzipDecoder.plain(Bytes.wrap(new byte[size]), "", 100_000)).hasSize(size);
+        assertThat(decode(gzip(new byte[size]), "gzip", 100_000)).hasSize(size);
+        assertThat(decode(Bytes.wrap(new byte[size]), "", 100_000)).hasSize(size);
     }
 
     @Test
     void bodyThatInflatesTooFar_isRefused() throws IOException {
         Bytes bomb = gzip(new byte[10_000_000]);
-        assertThatThrownBy(() -> GzipDecoder.plain(bomb, "gzip", 100_000))
+        assertThatThrownBy(() -> decode(bomb, "gzip", 100_000))
                 .isInstanceOfSatisfying(
                         AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.TOO_LARGE));
-        assertThatThrownBy(() -> GzipDecoder.plain(gzip(new byte[100_001]), "gzip", 100_000))
+        assertThatThrownBy(() -> decode(gzip(new byte[100_001]), "gzip", 100_000))
                 .isInstanceOf(AttuneException.class);
     }
 
     @Test
     void bodyThatIsNoGzip_isRefused() {
-        assertThatThrownBy(() -> GzipDecoder.plain(Bytes.utf8("nonsense"), "gzip", 100_000))
+        assertThatThrownBy(() -> decode(Bytes.utf8("nonsense"), "gzip", 100_000))
                 .isInstanceOfSatisfying(
                         AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT));
-        assertThatThrownBy(() -> GzipDecoder.plain(Bytes.utf8("x"), "zstd", 100_000))
-                .isInstanceOf(AttuneException.class);
+        assertThatThrownBy(() -> decode(Bytes.utf8("x"), "zstd", 100_000)).isInstanceOf(AttuneException.class);
     }
 }

@@ -159,9 +159,16 @@ final class OtlpMetricsTest {
 
     @Test
     void nameRepeatedForEachPoint_countsTowardsTheLimit() {
-        assertThatThrownBy(() -> read("{\"name\":\"" + "m".repeat(10_000) + "\",\"summary\":{\"dataPoints\":["
-                        + "{},".repeat(100) + "{}]}}"))
+        assertThatThrownBy(() -> read("{\"name\":\"" + "m".repeat(4_000) + "\",\"summary\":{\"dataPoints\":["
+                        + "{},".repeat(250) + "{}]}}"))
                 .hasMessageContaining("when decoded");
+    }
+
+    @Test
+    void longUnit_isRefusedBeforeItIsSplit() {
+        assertThat(read("{\"name\":\"m\",\"unit\":\"" + "a.".repeat(5_000) + "\",\"gauge\":{}}")
+                        .reasons())
+                .contains("exceed 4096 characters");
     }
 
     @Test

@@ -35,6 +35,7 @@ final class DistributionSeries extends Series {
 
         private final @Nullable DDSketch[] sketches;
         private final long[] steps;
+        private long sketchBytes;
 
         SketchRing(int size) {
             sketches = new DDSketch[size];
@@ -47,13 +48,13 @@ final class DistributionSeries extends Series {
         }
 
         long bytes() {
-            long bytes = (long) SLOT_BYTES * steps.length;
-            for (DDSketch each : sketches)
-                if (each != null)
-                    bytes += SKETCH_BYTES
-                            + bytesOf(each.getPositiveValueStore())
-                            + bytesOf(each.getNegativeValueStore());
-            return bytes;
+            return (long) SLOT_BYTES * steps.length + sketchBytes;
+        }
+
+        private static long bytesOf(@Nullable DDSketch sketch) {
+            return sketch == null
+                    ? 0
+                    : SKETCH_BYTES + bytesOf(sketch.getPositiveValueStore()) + bytesOf(sketch.getNegativeValueStore());
         }
 
         private static long bytesOf(Store bins) {
@@ -62,18 +63,24 @@ final class DistributionSeries extends Series {
 
         void keepNewest(int count) {
             long newest = Arrays.stream(steps).max().orElse(0);
-            for (int i = 0; i < steps.length; i++) if (steps[i] <= newest - count) sketches[i] = null;
+            for (int i = 0; i < steps.length; i++) {
+                if (steps[i] > newest - count) continue;
+                sketchBytes -= bytesOf(sketches[i]);
+                sketches[i] = null;
+            }
         }
 
-        DDSketch at(long step) {
+        void add(long step, double[] values, double[] counts) {
             int index = (int) Math.floorMod(step, (long) steps.length);
             DDSketch sketch = sketches[index];
+            long before = bytesOf(sketch);
             if (sketch == null || steps[index] != step) {
                 sketch = empty();
                 sketches[index] = sketch;
                 steps[index] = step;
             }
-            return sketch;
+            for (int i = 0; i < counts.length; i++) if (counts[i] > 0) sketch.accept(values[i], counts[i]);
+            sketchBytes += bytesOf(sketch) - before;
         }
     }
 
@@ -103,13 +110,8 @@ final class DistributionSeries extends Series {
             if (since.length != added.length) return SampleOutcome.KEPT;
             added = since;
         }
-        DDSketch sketch = fine.at(step);
-        DDSketch minute = minutes.at(steps.minuteOf(step));
-        for (int i = 0; i < added.length; i++) {
-            if (added[i] <= 0) continue;
-            sketch.accept(distribution.values()[i], added[i]);
-            minute.accept(distribution.values()[i], added[i]);
-        }
+        fine.add(step, distribution.values(), added);
+        minutes.add(steps.minuteOf(step), distribution.values(), added);
         return SampleOutcome.KEPT;
     }
 

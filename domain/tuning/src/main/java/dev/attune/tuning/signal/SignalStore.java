@@ -49,6 +49,7 @@ public final class SignalStore {
     private long bytes;
     private long keptBytesMax = Long.MAX_VALUE;
     private long discoveredBytesMax = Long.MAX_VALUE;
+    private long growthBytesMax = Long.MAX_VALUE;
 
     /**
      * @param application the namespace and application whose credential may write here
@@ -181,18 +182,28 @@ public final class SignalStore {
         Series series = find(id);
         if (series == null && !wants(id)) return discover(sample, nowMillis);
         if (steps.at(sample.atMillis()) < steps.at(nowMillis) - limits.lateStepsMax()) return SampleOutcome.LATE;
-        if (series == null) {
-            if (sample.endsSeries()) return SampleOutcome.DUPLICATE;
-            if (keptCount >= limits.seriesMax() && !forgetOne(nowMillis)) return SampleOutcome.SERIES_BUDGET;
-            series = create(sample);
-            long needed = id.bytes() + series.bytes();
-            if (bytes + needed > keptBytesMax) return SampleOutcome.MEMORY_BUDGET;
-            bytes += needed;
-            kept.computeIfAbsent(id.metric(), metric -> new TreeMap<>()).put(id, series);
-            keptCount++;
-            series.existedUnstored = discovered.remove(id) != null;
-        }
-        return series.accept(sample);
+        if (series == null) return addSeries(sample, nowMillis);
+        // Other series grow only as time passes.
+        if (sample instanceof Sample.Distribution && bytes > growthBytesMax) return SampleOutcome.MEMORY_BUDGET;
+        long before = series.bytes();
+        SampleOutcome outcome = series.accept(sample);
+        bytes += series.bytes() - before;
+        return outcome;
+    }
+
+    private SampleOutcome addSeries(Sample sample, long nowMillis) {
+        if (sample.endsSeries()) return SampleOutcome.DUPLICATE;
+        if (keptCount >= limits.seriesMax() && !forgetOne(nowMillis)) return SampleOutcome.SERIES_BUDGET;
+        SeriesId id = sample.series();
+        Series series = create(sample);
+        SampleOutcome outcome = series.accept(sample);
+        long needed = id.bytes() + series.bytes();
+        if (bytes + needed > keptBytesMax) return SampleOutcome.MEMORY_BUDGET;
+        bytes += needed;
+        kept.computeIfAbsent(id.metric(), metric -> new TreeMap<>()).put(id, series);
+        keptCount++;
+        series.existedUnstored = discovered.remove(id) != null;
+        return outcome;
     }
 
     private Series create(Sample sample) {
@@ -325,18 +336,19 @@ public final class SignalStore {
         return keptCount;
     }
 
-    /** Returns the estimated memory of all series, as of the last {@link #measure} plus the series added since. */
+    /** Returns the estimated memory of all series, as of the last {@link #measure} plus the samples added since. */
     public long bytes() {
         return bytes;
     }
 
-    /** Sets the sizes of the store up to which it takes new series: those that a selector asks for, and all others. */
-    public void limitBytes(long keptMax, long discoveredMax) {
+    /** Sets the sizes of the store up to which it accepts new series that a selector matches, other new series, and samples of stored histograms. */
+    public void limitBytes(long keptMax, long discoveredMax, long growthMax) {
+        growthBytesMax = growthMax;
         keptBytesMax = keptMax;
         discoveredBytesMax = discoveredMax;
     }
 
-    /** Forgets expired series that nothing asks for, and estimates the memory again: series grow with their history. */
+    /** Forgets expired series that nothing asks for, and estimates the memory again. */
     public void measure(long nowMillis) {
         reporting.expire(steps.at(nowMillis));
         discovered.values().removeIf(each -> each.atMillis() < nowMillis - DISCOVERY_MILLIS);

@@ -2,10 +2,9 @@ package dev.attune.tuning.template;
 
 import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.SeriesId;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Turns log lines into signals: lines by level, lines by template, and error templates that are new. Counts until they are
@@ -57,15 +56,14 @@ public final class LogSignals {
         return new Mined(template.id(), isNew);
     }
 
-    /** What was counted since the last time, as increases at {@code nowMillis}. */
-    public List<Sample> take(long nowMillis) {
-        List<Sample> samples = new ArrayList<>();
-        levels.forEach((instance, counts) -> counts.forEach((level, count) ->
-                samples.add(increase("log_lines_total", instance, Map.of("level", level), (double) count, nowMillis))));
+    /** Passes the counts since the last call to {@code samples}, as increases at {@code nowMillis}. */
+    public void take(long nowMillis, Consumer<Sample> samples) {
+        levels.forEach((instance, counts) -> counts.forEach((level, count) -> samples.accept(
+                increase("log_lines_total", instance, Map.of("level", level), (double) count, nowMillis))));
         byTemplate.forEach((instance, counts) -> counts.forEach((id, count) ->
-                samples.add(increase("log_template_total", instance, Map.of("id", id), count, nowMillis))));
+                samples.accept(increase("log_template_total", instance, Map.of("id", id), count, nowMillis))));
         fresh.forEach((instance, count) ->
-                samples.add(increase("log_new_error_templates", instance, Map.of(), (double) count, nowMillis)));
+                samples.accept(increase("log_new_error_templates", instance, Map.of(), (double) count, nowMillis)));
         // A known series goes on with 0: silence of a log is an answer, not a gap.
         levels.values().forEach(counts -> counts.replaceAll((level, count) -> 0L));
         levels.keySet().forEach(instance -> fresh.put(instance, 0L));
@@ -73,7 +71,11 @@ public final class LogSignals {
             if (counts.size() > LogTemplates.TEMPLATES_MAX) counts.clear();
             counts.replaceAll((id, count) -> 0.0);
         }
-        return samples;
+    }
+
+    /** Drops the counters by template. A counter starts again with its next line. */
+    public void dropTemplateCounters() {
+        byTemplate.clear();
     }
 
     /** An instance has left: its series end. */

@@ -11,6 +11,7 @@ import dev.attune.tuning.signal.SignalLimits;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.verdict.StageEvidence.NewError;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -154,7 +155,7 @@ class LogTemplatesTest {
                 assertThat(signals.add("a", "ERROR", "payment refused by bank", at)
                                 .isNew())
                         .isTrue();
-            for (Sample sample : signals.take(at)) store.offer("shop/orders", sample, at);
+            signals.take(at, sample -> store.offer("shop/orders", sample, at));
         }
         SignalQuery query =
                 new SignalQuery(store, ConnectedInstances.of(List.of("a")), new Quality(0.5, 1), NOW + 70_000);
@@ -178,7 +179,9 @@ class LogTemplatesTest {
 
         double mined = 0;
         double counted = 0;
-        for (Sample each : signals.take(NOW)) {
+        List<Sample> samples = new ArrayList<>();
+        signals.take(NOW, samples::add);
+        for (Sample each : samples) {
             double value = ((Sample.Increase) each).value();
             if (each.series().metric().equals("log_template_total")) mined += value;
             if (each.series().metric().equals("log_lines_total")) counted += value;

@@ -55,7 +55,7 @@ final class AppSignals {
     private final Deployments deployments;
     // When each log sender without a connection was last seen. Nothing reports that such a sender has left.
     private final Map<String, Long> unconnected = new HashMap<>();
-    private long logBytes;
+    private long logCounterBytes;
     private int idLengthMax;
     private volatile long heardMillis;
 
@@ -78,8 +78,9 @@ final class AppSignals {
      *
      * @param kept for series that a selector asks for, and for log lines
      * @param discovered for all other series
+     * @param growth for further samples of stored histograms
      */
-    record Room(long kept, long discovered) {}
+    record Room(long kept, long discovered, long growth) {}
 
     long sinceMillis() {
         return sinceMillis;
@@ -93,7 +94,7 @@ final class AppSignals {
      */
     synchronized IngestResult take(SignalBatch batch, String instance, boolean joined, Room room, long nowMillis) {
         heardMillis = nowMillis;
-        store.limitBytes(store.bytes() + room.kept, store.bytes() + room.discovered);
+        limitStore(room);
         EnumMap<SampleOutcome, Long> fates = new EnumMap<>(SampleOutcome.class);
         for (Measurement each : batch.measurements()) fates.merge(offer(each, instance, nowMillis), 1L, Long::sum);
         long counted = 0;
@@ -116,6 +117,10 @@ final class AppSignals {
         deployments.heard(source.door(), instance, source.attributes().getOrDefault(VERSION, ""), nowMillis);
         deployments.shrinkTo(versionBytesMax);
         return taken;
+    }
+
+    private void limitStore(Room room) {
+        store.limitBytes(store.bytes() + room.kept, store.bytes() + room.discovered, store.bytes() + room.growth);
     }
 
     private SampleOutcome offer(Measurement measured, String instance, long nowMillis) {
@@ -167,8 +172,9 @@ final class AppSignals {
     }
 
     /** Once a step: what was counted of logs becomes samples, and interests end whose time is over. */
-    synchronized void step(long nowMillis) {
-        for (Sample each : logs.take(nowMillis)) store.offer(scope.toString(), each, nowMillis);
+    synchronized void step(Room room, long nowMillis) {
+        limitStore(room);
+        logs.take(nowMillis, each -> store.offer(scope.toString(), each, nowMillis));
         if (interests.expire(nowMillis)) store.want(interests.selectors(), interests.plausible());
         store.measure(nowMillis);
         canaryErrors.expire(nowMillis);
@@ -181,23 +187,35 @@ final class AppSignals {
     }
 
     private void measureLogs() {
-        logBytes = templates.bytes()
-                + (long) (LOG_COUNTER_BYTES + idLengthMax) * (logs.counterCount() + canaryErrors.countEntries());
+        logCounterBytes = (long) (LOG_COUNTER_BYTES + idLengthMax)
+                * (logs.counterCount() + canaryErrors.countEntries() + unconnected.size());
     }
 
     /** Estimates the memory of this application's signals. */
     synchronized long bytes() {
         return BASE_BYTES
                 + store.bytes()
-                + logBytes
+                + templates.bytes()
+                + logCounterBytes
                 + deployments.bytes()
                 + (SOURCE_BYTES + 3L * idLengthMax) * sources.size();
     }
 
     synchronized void shrinkBy(long bytes, long nowMillis) {
-        long versionBytes = deployments.bytes();
-        deployments.shrinkTo(versionBytes - bytes);
-        store.shrinkTo(store.bytes() - bytes + versionBytes - deployments.bytes(), nowMillis);
+        long target = bytes() - bytes;
+        // A series is larger than its counter, so most of these counters have no series.
+        if (logCounterBytes > store.bytes()) dropLogCounters();
+        deployments.shrinkTo(deployments.bytes() + target - bytes());
+        store.shrinkTo(store.bytes() + target - bytes(), nowMillis);
+    }
+
+    /** Retains only the counters by level of connected instances. */
+    private void dropLogCounters() {
+        unconnected.keySet().forEach(logs::forget);
+        unconnected.clear();
+        logs.dropTemplateCounters();
+        canaryErrors.expire(Long.MAX_VALUE);
+        measureLogs();
     }
 
     long heardMillis() {
@@ -257,9 +275,11 @@ final class AppSignals {
         return canaries;
     }
 
-    synchronized void deployed(String version, long nowMillis) {
+    synchronized void deployed(String version, Room room, long nowMillis) {
         heardMillis = nowMillis;
+        long bytesMax = deployments.bytes() + Math.max(0, room.kept);
         deployments.told(version, nowMillis);
+        deployments.shrinkTo(bytesMax);
     }
 
     synchronized List<Deployments.Deployment> deployments() {

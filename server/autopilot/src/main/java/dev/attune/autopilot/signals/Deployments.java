@@ -62,13 +62,16 @@ final class Deployments {
         else if (isFirst) note(instance + " came with version " + version, nowMillis);
     }
 
-    /** Estimates the memory of the known versions. */
+    /** Estimates the memory of the known versions and deployments. */
     long bytes() {
         return (ENTRY_BYTES + 2L * entryLengthMax)
-                * versions.values().stream().mapToLong(Map::size).sum();
+                        * versions.values().stream().mapToLong(Map::size).sum()
+                + newest.stream()
+                        .mapToLong(each -> ENTRY_BYTES + 2L * each.what.length())
+                        .sum();
     }
 
-    /** Forgets the least recently seen instances. One per protocol stays, so that a new version is still noticed. */
+    /** Forgets the least recently seen instances, then the oldest deployments. One instance per protocol and one deployment stay, for guards. */
     void shrinkTo(long bytesMax) {
         for (Map<String, String> known : versions.values())
             while (known.size() > 1 && bytes() > bytesMax) {
@@ -77,6 +80,7 @@ final class Deployments {
                 if (forgotten.size() > FORGOTTEN_VERSIONS)
                     forgotten.remove(forgotten.iterator().next());
             }
+        while (newest.size() > 1 && bytes() > bytesMax) newest.removeFirst();
     }
 
     /** Somebody says that a version is being deployed. */

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -179,7 +180,7 @@ public final class LeaderSignalStore {
     /** Somebody says that a version of an application's code is being deployed; whether that is remembered. */
     boolean deployed(SignalScope scope, String version, long nowMillis) {
         AppSignals signals = find(scope, nowMillis);
-        if (signals != null) signals.deployed(version, nowMillis);
+        if (signals != null) grow(signals, room -> signals.deployed(version, room, nowMillis));
         return signals != null;
     }
 
@@ -223,16 +224,26 @@ public final class LeaderSignalStore {
         return taken;
     }
 
+    /** Applies a change within the free memory, and counts what it adds. */
+    private void grow(AppSignals signals, Consumer<AppSignals.Room> change) {
+        long before = signals.bytes();
+        change.accept(room(before));
+        held.resize(Math.max(0, bytes.addAndGet(signals.bytes() - before)));
+    }
+
     /**
      * Series that nothing asks for get only half of the share. A small application may grow even when the share is full: the next
-     * {@link #step} takes the memory from the largest one.
+     * {@link #step} takes the memory from the largest one. Stored histograms may overdraw the share until then, so that they have no gaps.
      */
     private AppSignals.Room room(long applicationBytes) {
         long limit = memory.limit();
         long used = bytes.get();
-        long guaranteed =
-                used < limit + limit / 4 ? limit / (2L * Math.max(1, applications.size())) - applicationBytes : 0;
-        return new AppSignals.Room(Math.max(limit - used, guaranteed), limit / 2 - used);
+        long overdrawn = limit + limit / 4;
+        long guaranteed = limit / (2L * Math.max(1, applications.size())) - applicationBytes;
+        return new AppSignals.Room(
+                Math.max(limit - used, used < overdrawn ? guaranteed : 0),
+                limit / 2 - used,
+                Math.max(overdrawn - used, Math.min(guaranteed, limit + limit / 2 - used)));
     }
 
     private long measure() {
@@ -269,7 +280,7 @@ public final class LeaderSignalStore {
         lastStepMillis = nowMillis;
         queries.expire(nowMillis);
         warmUps.expire(nowMillis);
-        all.forEach(each -> each.step(nowMillis));
+        all.forEach(each -> grow(each, room -> each.step(room, nowMillis)));
         long excess = measure() - memory.limit();
         if (excess <= 0) return;
         memory.countRefusal();

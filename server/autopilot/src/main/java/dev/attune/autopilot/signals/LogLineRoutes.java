@@ -80,7 +80,8 @@ public final class LogLineRoutes implements Routes {
                         throw new AttuneException(ErrorCode.PERMISSION_DENIED, read.why + ".");
                     List<SignalBatch> batches = new ArrayList<>();
                     read.bySource.forEach((source, lines) -> batches.add(new SignalBatch(source, List.of(), lines)));
-                    return signals.take(caller, batches, request.body().size()).thenApply(taken -> {
+                    long bytes = batches.stream().mapToLong(SignalBatch::bytes).sum();
+                    return signals.take(caller, batches, bytes).thenApply(taken -> {
                         if (taken.linesRefused() > 0) read.why = "too old, too new, or of no instance";
                         return Reply.json(
                                 200,

@@ -2,6 +2,7 @@ package dev.attune.autopilot.signals;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.signal.Measurement;
 import dev.attune.model.wire.Encoder;
 import dev.attune.tuning.signal.Steps;
@@ -24,11 +25,13 @@ import java.util.function.Predicate;
 final class MetricReducer {
     static final int REFRESH_STEPS = 6;
     private static final int REPORTS_MAX = 50_000;
+    private static final int REPORT_BYTES = 300;
     private static final int LOOKUPS_PER_STEP = 10;
 
     private final Leader leader;
     private final Steps steps;
     private final Executor workers;
+    private final Reservation held;
     private final Map<SignalScope, CompletableFuture<Predicate<String>>> storedNames = new HashMap<>();
     // By fingerprint, the oldest first.
     private final Map<Long, Forwarded> forwarded = new LinkedHashMap<>();
@@ -44,7 +47,8 @@ final class MetricReducer {
 
     private record Forwarded(long period, IngestResult result) {}
 
-    MetricReducer(Leader leader, Steps steps, Executor workers) {
+    MetricReducer(Leader leader, Steps steps, Executor workers, Reservation held) {
+        this.held = held;
         this.workers = workers;
         this.leader = leader;
         this.steps = steps;
@@ -101,8 +105,10 @@ final class MetricReducer {
     private synchronized IngestResult remember(long fingerprint, Forwarded report) {
         forwarded.remove(fingerprint);
         forwarded.put(fingerprint, report);
+        long reportsMax = Math.max(1, Math.min(REPORTS_MAX, held.limit() / REPORT_BYTES));
         Iterator<Forwarded> oldest = forwarded.values().iterator();
-        while (oldest.next().period < report.period - 1 || forwarded.size() > REPORTS_MAX) oldest.remove();
+        while (oldest.next().period < report.period - 1 || forwarded.size() > reportsMax) oldest.remove();
+        held.resize((long) REPORT_BYTES * forwarded.size());
         return report.result;
     }
 

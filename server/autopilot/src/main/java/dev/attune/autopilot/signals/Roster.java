@@ -7,6 +7,7 @@ import dev.attune.http.memory.HeapSizes;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,13 +24,17 @@ import java.util.stream.Stream;
 final class Roster {
     private static final String ENDS_WITH_ID = "service.instance.id";
     private static final int SENDER_BYTES = 300;
-    private static final int ENTRY_BYTES = 100;
+    private static final int ENTRY_BYTES = 32;
+    // Labels up to this size are never dropped.
+    private static final int USUAL_LABEL_BYTES = 2 << 10;
 
     private final Map<SignalScope, SortedMap<String, Joined>> byScope = new TreeMap<>();
     private final Map<SignalScope, Long> bytesByScope = new HashMap<>();
+    private final MemoryShare memory;
     private final Reservation held;
 
     Roster(MemoryShare memory) {
+        this.memory = memory;
         this.held = memory.reservation();
     }
 
@@ -55,10 +60,9 @@ final class Roster {
     /** Replaces the instances of an application, except those of pending nodes. Returns the instances that have left. */
     List<Left> replace(SignalScope scope, FleetView<List<InstanceDirectory.Part<Sender[]>>> view) {
         SortedMap<String, Joined> next = new TreeMap<>();
-        Map<Map<String, Long>, Map<String, Long>> releases = new HashMap<>();
         for (InstanceDirectory.Part<Sender[]> part : view.value())
             for (Sender each : part.result())
-                next.merge(each.id(), new Joined(part.node(), List.of(compact(each, releases))), Joined::plus);
+                next.merge(each.id(), new Joined(part.node(), List.of(each)), Joined::plus);
         List<Left> left = new ArrayList<>();
         synchronized (this) {
             byScope.getOrDefault(scope, new TreeMap<>()).forEach((id, before) -> {
@@ -74,12 +78,60 @@ final class Roster {
         return left;
     }
 
-    /** Keeps only the labels that identify an instance or name its metrics port, and shares equal releases. */
-    private static Sender compact(Sender sender, Map<Map<String, Long>, Map<String, Long>> releases) {
-        Map<String, String> labels = new HashMap<>(sender.labels());
-        labels.entrySet()
-                .removeIf(each -> !isOfOne(each.getKey()) && !each.getValue().startsWith(":"));
-        return new Sender(sender.id(), sender.ip(), labels, releases.computeIfAbsent(sender.releases(), same -> same));
+    Compactor createCompactor() {
+        return new Compactor();
+    }
+
+    /**
+     * Shrinks the results of one query as they arrive, and counts them until it is closed. Every instance is retained, but its releases and
+     * unusually large labels are dropped if they do not fit in the memory budget. Thread-safe.
+     */
+    final class Compactor implements AutoCloseable {
+        private final Reservation results = memory.reservation();
+        private final Map<Map<String, Long>, Map<String, Long>> shared = new HashMap<>();
+
+        synchronized Sender[] compact(Sender[] senders) {
+            return Arrays.stream(senders).map(this::compactSender).toArray(Sender[]::new);
+        }
+
+        /** Keeps only the labels that identify an instance or name its metrics port, and shares equal releases. */
+        private Sender compactSender(Sender sender) {
+            Map<String, String> labels = new HashMap<>(sender.labels());
+            labels.entrySet()
+                    .removeIf(
+                            each -> !isOfOne(each.getKey()) && !each.getValue().startsWith(":"));
+            long labelBytes = HeapSizes.estimate(labels);
+            if (labelBytes > USUAL_LABEL_BYTES && !memory.admitOptional(labelBytes)) labels.clear();
+            Sender compact = new Sender(sender.id(), sender.ip(), labels, share(sender.releases()));
+            results.resize(results.bytes() + estimateSender(compact));
+            return compact;
+        }
+
+        private Map<String, Long> share(Map<String, Long> releases) {
+            Map<String, Long> known = shared.get(releases);
+            if (known != null) return known;
+            long bytes = estimateReleases(releases);
+            if (releases.isEmpty() || !memory.admitOptional(bytes)) return Map.of();
+            results.resize(results.bytes() + bytes);
+            shared.put(releases, releases);
+            return releases;
+        }
+
+        @Override
+        public void close() {
+            results.close();
+        }
+    }
+
+    private static long estimateSender(Sender sender) {
+        return SENDER_BYTES
+                + HeapSizes.estimate(sender.labels())
+                + sender.id().length()
+                + sender.ip().length();
+    }
+
+    private static long estimateReleases(Map<String, Long> releases) {
+        return (long) ENTRY_BYTES * releases.size() + HeapSizes.estimate(releases.keySet());
     }
 
     private static long estimateBytes(Collection<Joined> instances) {
@@ -87,9 +139,8 @@ final class Roster {
         long bytes = 0;
         for (Joined joined : instances)
             for (Sender each : joined.connections) {
-                bytes += SENDER_BYTES + HeapSizes.estimate(each.labels());
-                if (releases.add(each.releases()))
-                    bytes += (long) ENTRY_BYTES * each.releases().size();
+                bytes += estimateSender(each);
+                if (releases.add(each.releases())) bytes += estimateReleases(each.releases());
             }
         return bytes;
     }

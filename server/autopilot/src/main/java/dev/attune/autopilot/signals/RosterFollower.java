@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,6 +40,7 @@ final class RosterFollower {
     private static final long REST_NANOS_PER_INSTANCE = 200_000;
     private static final long RETRY_NANOS = 1_000_000_000;
     private static final int QUERIES_MAX = 16;
+    private static final int BACKLOG_APPLICATIONS = 2_000;
 
     private final Keyspace keyspace;
     private final KeyspaceClient reads;
@@ -47,7 +49,11 @@ final class RosterFollower {
     private final Set<InstanceScope> outdated = ConcurrentHashMap.newKeySet();
     private final Consumer<Roster.Left> left;
     private final OrderedExecutor lane;
+    private final AtomicBoolean starting = new AtomicBoolean();
     private volatile boolean wanted;
+    private volatile int outdatedLimit = BACKLOG_APPLICATIONS;
+    // While this is set, changes are ignored. All summaries are read again when the backlog has shrunk.
+    private volatile boolean overflowed;
     // All below: lane only.
     private final Set<InstanceScope> resting = new HashSet<>();
     private int queries;
@@ -68,14 +74,17 @@ final class RosterFollower {
         this.left = left;
         this.lane = new OrderedExecutor(workers, this::failed);
         directory.local().addListener((change, application, connection, record) -> {
-            if (wanted && change != Instances.Change.UPDATED && outdated.add(application)) lane.execute(this::refresh);
+            if (wanted && change != Instances.Change.UPDATED && markOutdated(application)) lane.execute(this::refresh);
         });
     }
 
     /** Begins, or tries again when it is not following; to be called from time to time. */
     void start() {
+        if (starting.getAndSet(true)) return;
         lane.execute(() -> {
             wanted = true;
+            starting.set(false);
+            if (overflowed && outdated.size() < BACKLOG_APPLICATIONS / 2) unwatch();
             if (watch == null && !loading) load();
         });
     }
@@ -84,6 +93,7 @@ final class RosterFollower {
         lane.execute(() -> {
             wanted = false;
             unwatch();
+            outdated.clear();
             roster.clear();
         });
     }
@@ -110,8 +120,13 @@ final class RosterFollower {
     }
 
     private void loaded(KeyspaceClient.Found found) {
+        outdatedLimit = Integer.MAX_VALUE;
+        overflowed = false;
+        // A query in progress may have missed an ignored change.
+        outdated.addAll(resting);
         invalidateAll();
         found.keyValues().forEach(this::changed);
+        outdatedLimit = outdated.size() + BACKLOG_APPLICATIONS;
         refresh();
         WatchInbox box = new WatchInbox(lane, this::handle);
         inbox = box;
@@ -128,8 +143,14 @@ final class RosterFollower {
     }
 
     private void changed(KeyValue stored) {
-        if (!InstanceSummary.NODES.contains(stored.key())) outdated.add(InstanceScope.parse(stored.key()));
+        if (!InstanceSummary.NODES.contains(stored.key())) markOutdated(InstanceScope.parse(stored.key()));
         else if (stored.isDeleted()) invalidateAll();
+    }
+
+    /** Returns whether the application was added to the backlog. */
+    private boolean markOutdated(InstanceScope application) {
+        if (outdated.size() >= outdatedLimit) overflowed = true;
+        return !overflowed && outdated.add(application);
     }
 
     private void invalidateAll() {
@@ -144,12 +165,18 @@ final class RosterFollower {
             if (!resting.add(each)) continue;
             scopes.remove();
             queries++;
+            Roster.Compactor compactor = roster.createCompactor();
             directory
                     .query(
                             new InstanceDirectory.Selection(each, List.of()),
                             new InstanceQuery.Senders(),
-                            ReadLevel.STALE)
-                    .whenComplete((view, failure) -> lane.execute(() -> refreshed(each, view)));
+                            ReadLevel.STALE,
+                            compactor::compact)
+                    .whenComplete((view, failure) -> lane.execute(() -> {
+                        try (compactor) {
+                            refreshed(each, view);
+                        }
+                    }));
         }
     }
 

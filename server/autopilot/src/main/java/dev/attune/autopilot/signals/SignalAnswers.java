@@ -13,6 +13,7 @@ import dev.attune.api.signals.MetricList;
 import dev.attune.api.signals.QueryResponse;
 import dev.attune.api.signals.SenderList;
 import dev.attune.http.Json;
+import dev.attune.http.memory.HeapSizes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -272,7 +273,13 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
 
     private SenderList sources(SignalScope scope) {
         List<SenderList.Entry> all = new ArrayList<>();
-        for (SenderStatus each : signals.application(scope).sources())
+        long bytes = 0;
+        for (SenderStatus each : signals.application(scope).sources()) {
+            Map<String, Long> releases = node.roster().inForce(scope, each.instance());
+            bytes += HeapSizes.estimate(releases.keySet());
+            if (bytes > BY_INSTANCE_BYTES_MAX)
+                throw new AttuneException(
+                        ErrorCode.TOO_LARGE, "The list of senders exceeds " + BY_INSTANCE_BYTES_MAX + " bytes.");
             all.add(new SenderList.Entry(
                     each.instance(),
                     each.door(),
@@ -282,7 +289,8 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
                     each.lines(),
                     each.refused(),
                     emptyToNull(each.why()),
-                    node.roster().inForce(scope, each.instance())));
+                    releases));
+        }
         return new SenderList(all, since(scope));
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.signals;
 
+import dev.attune.http.memory.HeapSizes;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
 import dev.attune.model.signal.SignalCodec;
@@ -11,20 +12,24 @@ import java.util.List;
 /** What one sender sent at once. */
 public record SignalBatch(SignalOrigin source, List<Measurement> measurements, List<LogLine> lines) {
     private static final int BATCHES_MAX = 10_000;
+    // Includes the origin, and the tasks that process the batch.
+    private static final int BATCH_BYTES = 600;
+    private static final int MEASUREMENT_BYTES = 130;
+    private static final int LINE_BYTES = 32;
 
     public SignalBatch {
         measurements = List.copyOf(measurements);
         lines = List.copyOf(lines);
     }
 
-    /** About how many bytes it has as a message. */
+    /** Estimates the memory of this batch. */
     public long bytes() {
-        long bytes = 200;
+        long bytes = BATCH_BYTES + HeapSizes.estimate(source.instance()) + HeapSizes.estimate(source.attributes());
         for (Measurement each : measurements) {
-            bytes += 100L + each.name().length() + 60L * each.labels().size();
+            bytes += MEASUREMENT_BYTES + HeapSizes.estimate(each.name()) + HeapSizes.estimate(each.labels());
             if (each.value() instanceof Measurement.Histogram spread) bytes += 16L * spread.values().length;
         }
-        for (LogLine each : lines) bytes += 20 + 2L * each.text().length();
+        for (LogLine each : lines) bytes += LINE_BYTES + HeapSizes.estimate(each.text());
         return bytes;
     }
 

@@ -9,9 +9,11 @@ import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.ReadAccount;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.wire.Decoder;
 import dev.attune.transport.PeerTransport;
 import dev.attune.tuning.signal.Steps;
 import java.time.Clock;
@@ -38,13 +40,17 @@ public final class SignalNode {
     private static final int PART_MAX = 500;
     private static final int CALL_BYTES_MAX = 2 << 20;
     private static final long LOOK_MILLIS = 200;
+    private static final int PEER_CALL_BYTES = 512;
+    // A waiting query retains its request, also after the client has disconnected.
+    private static final int QUERY_BYTES = 8 << 10;
+    private static final int ALMOST_IDLE_DIVISOR = 8;
 
     private final Dependencies dependencies;
     private final SignalPeers peers;
     private final Roster roster;
     private final LeaderSignalStore signals;
     private final RosterFollower follower;
-    private final AtomicLong underWay = new AtomicLong();
+    private final Reservation pending;
     private final AtomicLong refused = new AtomicLong();
     private final AtomicBoolean led = new AtomicBoolean();
     private final AtomicLong stepped = new AtomicLong();
@@ -52,6 +58,8 @@ public final class SignalNode {
     private final SettingsFollower settings;
     // Null until this node forwards for the first time. Guarded by this.
     private @Nullable LeaderLink link;
+    // Guarded by this.
+    private long pendingBytes;
 
     /**
      * What a node's signals stand on.
@@ -73,6 +81,7 @@ public final class SignalNode {
 
     public SignalNode(Dependencies dependencies) {
         this.dependencies = dependencies;
+        this.pending = dependencies.memory().requests().reservation();
         this.roster = new Roster(dependencies.memory().settings());
         this.signals = new LeaderSignalStore(
                 roster, dependencies.steps(), dependencies.memory().signals(), System::nanoTime);
@@ -122,20 +131,24 @@ public final class SignalNode {
             @Override
             public CompletableFuture<Set<String>> listStoredMetrics(SignalScope scope) {
                 requireLeading();
-                return CompletableFuture.supplyAsync(
-                        () -> signals.application(scope).listStoredMetrics(), dependencies.workers());
+                // Not limited together with the batches: after a refusal, the other node forwards all its metrics.
+                Supplier<Set<String>> list = () -> signals.application(scope).listStoredMetrics();
+                return dependencies
+                        .memory()
+                        .scrapes()
+                        .during(PEER_CALL_BYTES, () -> CompletableFuture.supplyAsync(list, dependencies.workers()));
             }
 
             @Override
-            public CompletableFuture<IngestResult> take(List<SignalBatch> batches, long bytes) {
+            public CompletableFuture<IngestResult> take(Decoder batches) {
                 requireLeading();
-                return takeHere(batches, bytes);
+                return takeHere(() -> SignalBatch.decode(batches), (long) PEER_CALL_BYTES + batches.remaining());
             }
 
             @Override
             public CompletableFuture<Bytes> ask(Bytes question) {
                 requireLeading();
-                return CompletableFuture.supplyAsync(() -> answers.apply(question), dependencies.workers());
+                return queryHere(question);
             }
         });
         dependencies.timer().scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -153,6 +166,7 @@ public final class SignalNode {
         long now = dependencies.clock().millis();
         if (led.getAndSet(leads) != leads) {
             if (leads) {
+                closeLink();
                 signals.begin(now);
             } else {
                 signals.end();
@@ -172,7 +186,7 @@ public final class SignalNode {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {
             look();
-            return takeHere(batches, bytes);
+            return takeHere(() -> batches, bytes);
         }
         MetricReducer reducer = linkTo(leader(status), status.term()).reducer;
         return admitted(
@@ -180,15 +194,24 @@ public final class SignalNode {
     }
 
     private synchronized LeaderLink linkTo(MemberId leader, long term) {
-        if (link == null || link.term != term || !link.leader.equals(leader)) link = new LeaderLink(leader, term);
+        if (link == null || link.term != term || !link.leader.equals(leader)) {
+            closeLink();
+            link = new LeaderLink(leader, term);
+        }
         return link;
+    }
+
+    private synchronized void closeLink() {
+        if (link != null) link.held.close();
+        link = null;
     }
 
     /** The calls to the leader of one term. A new leader knows no series, so it gets a new reducer. */
     private final class LeaderLink implements MetricReducer.Leader {
         final MemberId leader;
         final long term;
-        final MetricReducer reducer = new MetricReducer(this, dependencies.steps(), dependencies.workers());
+        final Reservation held = dependencies.memory().signals().reservation();
+        final MetricReducer reducer = new MetricReducer(this, dependencies.steps(), dependencies.workers(), held);
 
         LeaderLink(MemberId leader, long term) {
             this.leader = leader;
@@ -233,8 +256,9 @@ public final class SignalNode {
         return calls;
     }
 
-    private CompletableFuture<IngestResult> takeHere(List<SignalBatch> batches, long bytes) {
-        return working(bytes, () -> signals.take(batches, dependencies.clock().millis()));
+    private CompletableFuture<IngestResult> takeHere(Supplier<List<SignalBatch>> batches, long bytes) {
+        return working(
+                bytes, () -> signals.take(batches.get(), dependencies.clock().millis()));
     }
 
     /** Does something with what was received, on a thread that may take its time; {@code bytes} count as under way. */
@@ -243,19 +267,30 @@ public final class SignalNode {
     }
 
     private <T> CompletableFuture<T> admitted(long bytes, Supplier<CompletableFuture<T>> work) {
-        long total = underWay.addAndGet(bytes);
-        if (total > bytes && total > dependencies.memory().requests().limit() / 2) {
-            underWay.addAndGet(-bytes);
+        if (!tryReserve(bytes)) {
             refused.incrementAndGet();
             return CompletableFuture.failedFuture(
                     new AttuneException(ErrorCode.OVERLOADED, "Too many signals are under way at this node."));
         }
         try {
-            return work.get().whenComplete((done, failure) -> underWay.addAndGet(-bytes));
+            return work.get().whenComplete((done, failure) -> addPending(-bytes));
         } catch (RuntimeException e) {
-            underWay.addAndGet(-bytes);
+            addPending(-bytes);
             throw e;
         }
+    }
+
+    private synchronized boolean tryReserve(long bytes) {
+        long limit = pending.limit() / 2;
+        if (pendingBytes + bytes > limit && pendingBytes > limit / ALMOST_IDLE_DIVISOR) return false;
+        addPending(bytes);
+        return true;
+    }
+
+    private synchronized void addPending(long bytes) {
+        pendingBytes += bytes;
+        // One batch may exceed the limit, but must not cause the refusal of other requests.
+        pending.resize(Math.min(pendingBytes, pending.limit() / 2));
     }
 
     /** Has questions of a kind, which are JSON objects with {@code ask}, answered so on the leader. */
@@ -268,10 +303,21 @@ public final class SignalNode {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {
             look();
-            return ReadAccount.propagate(
-                    CompletableFuture.supplyAsync(() -> answers.apply(question), dependencies.workers()));
+            return ReadAccount.propagate(queryHere(question));
         }
-        return ReadAccount.propagate(peers.ask(leader(status), question));
+        return ReadAccount.propagate(holdQuery(question, () -> peers.ask(leader(status), question)));
+    }
+
+    private CompletableFuture<Bytes> queryHere(Bytes query) {
+        return holdQuery(
+                query, () -> CompletableFuture.supplyAsync(() -> answers.apply(query), dependencies.workers()));
+    }
+
+    private CompletableFuture<Bytes> holdQuery(Bytes query, Supplier<CompletableFuture<Bytes>> work) {
+        return dependencies
+                .memory()
+                .scrapes()
+                .during(QUERY_BYTES + (long) MemoryBudget.READ_WEIGHT * query.size(), work);
     }
 
     /** How many calls were refused because too much was under way. */

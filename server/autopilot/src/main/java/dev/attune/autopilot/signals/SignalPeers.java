@@ -9,7 +9,6 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.transport.PeerTransport;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -29,7 +28,8 @@ final class SignalPeers {
 
     /** Who answers the calls of others. */
     interface Answers {
-        CompletableFuture<IngestResult> take(List<SignalBatch> batches, long bytes);
+        /** Stores batches. They wait in encoded form, which is many times smaller. */
+        CompletableFuture<IngestResult> take(Decoder batches);
 
         CompletableFuture<Bytes> ask(Bytes question);
 
@@ -51,7 +51,7 @@ final class SignalPeers {
         Decoder in = new Decoder(message);
         int kind = in.byteValue();
         return switch (kind) {
-            case TAKE -> answers.take(SignalBatch.decode(in), message.length).thenApply(IngestResult::encode);
+            case TAKE -> answers.take(in).thenApply(IngestResult::encode);
             case ASK -> answers.ask(Bytes.wrap(in.rest())).thenApply(Bytes::unsafeArray);
             case LIST_STORED ->
                 answers.listStoredMetrics(new SignalScope(in.text(), in.text()))

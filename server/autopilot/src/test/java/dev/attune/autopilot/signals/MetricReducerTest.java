@@ -3,6 +3,7 @@ package dev.attune.autopilot.signals;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.signal.Measurement;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class MetricReducerTest implements MetricReducer.Leader {
-    private final MetricReducer reducer = new MetricReducer(this, Steps.DEFAULT, Runnable::run);
+    private final MemoryShare share = new MemoryShare("signals", () -> 3_000);
+    private final MetricReducer reducer = new MetricReducer(this, Steps.DEFAULT, Runnable::run, share.reservation());
     private final List<String> received = new ArrayList<>();
     private CompletableFuture<Set<String>> stored = completedFuture(Set.of("latency"));
 
@@ -55,6 +57,12 @@ final class MetricReducerTest implements MetricReducer.Leader {
         report("i1", 0, "a", "b");
         report("i1", 0, "a", "b");
         assertThat(received).hasSize(4);
+    }
+
+    @Test
+    void rememberedReports_stayWithinTheShare() {
+        for (int i = 0; i < 100; i++) report("i" + i, 0, "a", "b");
+        assertThat(share.used()).isBetween(1L, share.limit());
     }
 
     private IngestResult report(String instance, int step, String... names) {

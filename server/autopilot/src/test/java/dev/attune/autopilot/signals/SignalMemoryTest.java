@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.centre.auth.Callers;
 import dev.attune.centre.instances.InstanceDirectory;
 import dev.attune.centre.instances.InstanceQuery.Sender;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.config.instance.FleetView;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.instance.InstanceSummary;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
@@ -26,14 +30,19 @@ import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.Steps;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The metrics of all applications together stay within their share of the memory budget. */
@@ -156,6 +165,9 @@ class SignalMemoryTest {
             senders[i] =
                     new Sender("i" + i, "127.0.0.1", Map.of("note", "x".repeat(2_000), "metrics", ":1/m"), releases);
         Roster roster = new Roster(share);
+        try (var compactor = roster.createCompactor()) {
+            senders = compactor.compact(senders);
+        }
 
         roster.replace(
                 scope, new FleetView<>(List.of(new InstanceDirectory.Part<>("n1", senders)), Map.of(), Set.of(), 0));
@@ -165,6 +177,95 @@ class SignalMemoryTest {
         assertThat(roster.labelled(scope, "metrics")).hasSize(100);
         roster.replace(scope, new FleetView<>(List.of(), Map.of(), Set.of(), 0));
         assertThat(share.used()).isZero();
+    }
+
+    @Test
+    void roster_retainsEveryInstance_butOnlyTheReleasesThatFit() {
+        Map<String, Long> releases = new TreeMap<>();
+        Sender[] senders = new Sender[200];
+        for (int i = 0; i < senders.length; i++) {
+            releases.put("f".repeat(100) + i, 1L);
+            senders[i] = new Sender("i" + i, "", Map.of("host.name", "h" + i), releases);
+        }
+        try (var compactor = new Roster(share).createCompactor()) {
+            assertThat(compactor.compact(senders))
+                    .endsWith(new Sender("i199", "", Map.of("host.name", "h199"), Map.of()));
+            assertThat(share.used()).isBetween(LIMIT / 2, LIMIT);
+        }
+    }
+
+    @Test
+    void rosterBacklog_isLimited_andIgnoredChangesAreReadLater() {
+        try (StoreKeyspace keyspace = new StoreKeyspace()) {
+            InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, Clock.systemUTC());
+            Roster roster = new Roster(share);
+            Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+            RosterFollower follower = new RosterFollower(keyspace, tasks::add, roster, directory, left -> {});
+            IntConsumer connect = i -> directory
+                    .local()
+                    .joined(Callers.administrator("ada"), InstanceSpec.of("i", "prod", "app" + i), Set.of(), true);
+            IntConsumer announceAndAwait = i -> {
+                Bytes key = InstanceSummary.key(new InstanceScope("prod", "app" + i), "n1");
+                keyspace.write(new Command.Mutate(null, Operation.Put.of(key, new InstanceSummary(1, 1).encode())))
+                        .join();
+                await().pollInterval(Duration.ofMillis(1))
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> {
+                            follower.start();
+                            while (!tasks.isEmpty()) tasks.remove().run();
+                            return roster.scopes().contains(new SignalScope("prod", "app" + i));
+                        });
+            };
+            connect.accept(0);
+            announceAndAwait.accept(0);
+
+            IntStream.rangeClosed(1, 5_000).forEach(connect);
+            announceAndAwait.accept(5_000);
+
+            assertThat(roster.scopes().size()).isLessThan(2_100);
+        }
+    }
+
+    @Test
+    void batch_countsTheLengthOfLabelsAndAttributes() {
+        var origin = new SignalOrigin(
+                new SignalScope("prod", "orders"), "i", new TreeMap<>(Map.of("k".repeat(256), "v".repeat(256))), "sdk");
+        var sample = Measurement.now("m", Map.of("k", "v".repeat(100_000)), Measurement.Gauge.of(1));
+
+        assertThat(new SignalBatch(origin, List.of(), List.of()).bytes()).isGreaterThan(1_024);
+        assertThat(new SignalBatch(origin, List.of(sample), List.of()).bytes()).isGreaterThan(100_000);
+    }
+
+    @Test
+    void growingHistograms_areCountedAtOnce_andDoNotInterruptASmallApplication() {
+        String metric = "http_server_requests_seconds";
+        double[] buckets = IntStream.range(0, 4_096).asDoubleStream().toArray();
+        var narrow = Measurement.Histogram.of(new double[] {1}, new double[] {1}, true);
+        var wide = Measurement.Histogram.of(buckets, buckets, true);
+        send("small", metric, 1, wide, NOW);
+        assertThat(share.used()).isGreaterThan(64 << 10);
+        send("large", metric, 70, narrow, NOW);
+
+        assertThat(send("large", metric, 70, wide, NOW + 1).refused()).isPositive();
+        assertThat(share.used()).isBetween(LIMIT, LIMIT * 4 / 3);
+        assertThat(send("small", metric, 1, wide, NOW + 1).refused()).isZero();
+    }
+
+    @Test
+    void logCountersThatFillTheShare_areEvicted() {
+        for (int i = 0; i < 3_000; i++) sendAs("i" + i, "", List.of(new LogLine(0, "ERROR", "failed")));
+        store.step(NOW);
+        assertThat(share.used()).isLessThan(LIMIT / 2);
+    }
+
+    @Test
+    void deployments_areCounted_andTheNewestIsAlwaysRetained() {
+        for (int i = 0; i < 200 * 32; i++)
+            store.deployed(new SignalScope("prod", "app" + i / 32), "v".repeat(250), NOW + i % 32);
+
+        assertThat(share.used()).isBetween(LIMIT / 2, LIMIT * 4 / 3);
+        assertThat(store.deployedSince(new SignalScope("prod", "app199"), NOW + 31))
+                .isPresent();
     }
 
     private void sendAs(String instance, String version, List<LogLine> lines) {

@@ -1,5 +1,7 @@
 package dev.attune.autopilot.signals;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.centre.audit.Audit;
@@ -11,6 +13,7 @@ import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.Bytes;
 import dev.attune.transport.PeerTransport;
 import dev.attune.tuning.signal.Steps;
 import java.time.Clock;
@@ -18,8 +21,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -45,16 +51,7 @@ final class SignalRightsTest {
         // Nobody leads, so a call that may be made ends in UNAVAILABLE.
         LogStatus status =
                 new LogStatus(SELF, LogStatus.Role.CANDIDATE, Optional.empty(), 1, 1, 0, 0, 0, Membership.voters(SELF));
-        SignalNode node = new SignalNode(new SignalNode.Dependencies(
-                store,
-                InstanceDirectory.ofSingleNode(store, Clock.systemUTC()),
-                new Unconnected(),
-                Runnable::run,
-                timer,
-                () -> status,
-                Clock.systemUTC(),
-                Steps.DEFAULT,
-                MemoryBudget.ofHeap()));
+        SignalNode node = createNode(status, Runnable::run, MemoryBudget.ofHeap());
         SignalService signals = new SignalService(node, new KeyspaceClient(store), new Audit(Clock.systemUTC()));
         SignalBatch batch = new SignalBatch(
                 new SignalOrigin(ORDERS, "i1", Collections.emptySortedMap(), "sdk"), List.of(), List.of());
@@ -74,6 +71,39 @@ final class SignalRightsTest {
         matrix.row("SignalService.put/3", Set.of(Verb.ADMIN), by -> signals.put(by, ORDERS, SignalSettings.NONE));
 
         matrix.check(SignalService.class);
+    }
+
+    @Test
+    void waitingBatchesAndQueries_countInTheMemoryBudget() {
+        Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+        MemoryBudget memory = new MemoryBudget(() -> 64 << 20);
+        SignalNode node = createNode(
+                new LogStatus(SELF, LogStatus.Role.LEADER, Optional.of(SELF), 1, 1, 0, 0, 0, Membership.voters(SELF)),
+                tasks::add,
+                memory);
+
+        var batch = node.take(List.of(), 3 << 20);
+        var query = node.ask(Bytes.utf8("{\"ask\":\"list\",\"environment\":\"e\",\"application\":\"a\"}"));
+        assertThat(node.take(List.of(), 3 << 20)).isCompletedExceptionally();
+        assertThat(memory.requests().used()).isEqualTo(3 << 20);
+        assertThat(memory.scrapes().used()).isPositive();
+
+        while (!tasks.isEmpty()) tasks.remove().run();
+        assertThat(CompletableFuture.allOf(batch, query)).isCompleted();
+        assertThat(memory.requests().used() + memory.scrapes().used()).isZero();
+    }
+
+    private SignalNode createNode(LogStatus status, Executor workers, MemoryBudget memory) {
+        return new SignalNode(new SignalNode.Dependencies(
+                store,
+                InstanceDirectory.ofSingleNode(store, Clock.systemUTC()),
+                new Unconnected(),
+                workers,
+                timer,
+                () -> status,
+                Clock.systemUTC(),
+                Steps.DEFAULT,
+                memory));
     }
 
     /** Without other members. */

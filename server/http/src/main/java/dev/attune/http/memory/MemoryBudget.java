@@ -185,7 +185,7 @@ public final class MemoryBudget {
         return exports;
     }
 
-    /** Scraped responses until they are stored, and PromQL queries in progress. */
+    /** Scraped responses until they are stored, and PromQL and metric queries in progress. */
     public MemoryShare scrapes() {
         return scrapes;
     }

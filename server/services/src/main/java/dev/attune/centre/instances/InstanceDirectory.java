@@ -13,6 +13,7 @@ import dev.attune.config.instance.InstanceSummary;
 import dev.attune.config.record.Records;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.ReadAccount;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,7 +121,13 @@ public final class InstanceDirectory implements InstanceReader {
     /** Runs a query. The level applies to the list of nodes; each node responds with its current state. */
     public <R> CompletableFuture<FleetView<List<Part<R>>>> query(
             Selection selection, InstanceQuery<R> query, ReadLevel level) {
-        ResultMemory memory = new ResultMemory(query);
+        return query(selection, query, level, UnaryOperator.identity());
+    }
+
+    /** Runs a query, and retains only what {@code compact} returns for each slice. Worker threads call it concurrently. */
+    public <R> CompletableFuture<FleetView<List<Part<R>>>> query(
+            Selection selection, InstanceQuery<R> query, ReadLevel level, UnaryOperator<R> compact) {
+        ResultMemory<R> memory = new ResultMemory<>(query, compact);
         CompletableFuture<FleetView<List<Part<R>>>> view = AnnouncedNodes.read(keyspace, selection.scope, level)
                 .thenComposeAsync(
                         announced -> {
@@ -139,7 +147,7 @@ public final class InstanceDirectory implements InstanceReader {
                             calls.put(local.node(), queryNode(local.node(), selection, query, memory));
                             return CompletableFuture.allOf(calls.values().toArray(CompletableFuture[]::new))
                                     .thenCombine(
-                                            evaluate(selection, query, announced.decodeRecordsOfOlderNodes()),
+                                            evaluate(selection, query, announced.decodeRecordsOfOlderNodes(), memory),
                                             (done, stored) -> {
                                                 List<Part<R>> parts = new ArrayList<>(List.of(new Part<>("", stored)));
                                                 Map<String, InstanceSummary> responses = new HashMap<>();
@@ -156,18 +164,17 @@ public final class InstanceDirectory implements InstanceReader {
     }
 
     private <R> CompletableFuture<Optional<NodeResult<R>>> queryNode(
-            String node, Selection selection, InstanceQuery<R> query, ResultMemory memory) {
+            String node, Selection selection, InstanceQuery<R> query, ResultMemory<R> memory) {
         SliceRequest first =
                 new SliceRequest(selection, query, Instances.Cursor.startOf(selection.scope), SLICE_INSTANCES);
         return querySlices(node, first, query, new ArrayList<>(), memory).thenApply(Optional::of);
     }
 
     private <R> CompletableFuture<NodeResult<R>> querySlices(
-            String node, SliceRequest request, InstanceQuery<R> query, List<Part<R>> parts, ResultMemory memory) {
+            String node, SliceRequest request, InstanceQuery<R> query, List<Part<R>> parts, ResultMemory<R> memory) {
         CompletableFuture<SliceResult<R>> call = node.equals(local.node())
-                ? evaluateSlice(request, query, request.limit)
-                : peers.call(node, Records.write(request))
-                        .thenApplyAsync(response -> decode(memory.count(response), query), workers);
+                ? evaluateSlice(request, query, request.limit, memory)
+                : peers.call(node, Records.write(request)).thenCompose(response -> receive(response, query, memory));
         return call.thenCompose(slice -> {
             parts.add(new Part<>(node, slice.result));
             Instances.Cursor next = slice.header.next;
@@ -180,61 +187,106 @@ public final class InstanceDirectory implements InstanceReader {
     /** Responds to the request of another node. */
     public CompletableFuture<Bytes> respond(Bytes message) {
         return CompletableFuture.supplyAsync(() -> Records.read(message, SliceRequest.class), workers)
-                .thenCompose(request -> respond(request, request.limit));
+                .thenCompose(request -> respond(request, request.query, request.limit));
     }
 
-    private CompletableFuture<Bytes> respond(SliceRequest request, int limit) {
-        return evaluateSlice(request, request.query, limit).thenCompose(slice -> {
-            Optional<Bytes> result = Records.write(slice.result, limit == 1 ? Integer.MAX_VALUE : RESPONSE_BYTES_MAX);
-            if (result.isEmpty()) return respond(request, Math.max(1, limit / 4));
-            byte[] header =
-                    new Encoder().text(Records.write(slice.header).toUtf8()).toArray();
-            return completedFuture(Bytes.wrap(header).concat(result.get()));
-        });
+    /** Tries smaller slices until the result fits in the memory budget and in a message. */
+    private <R> CompletableFuture<Bytes> respond(SliceRequest request, InstanceQuery<R> query, int limit) {
+        ResultMemory<R> memory = new ResultMemory<>(query, UnaryOperator.identity());
+        return evaluateSlice(request, query, limit, memory)
+                .thenApply(slice -> encode(slice, limit == 1 ? Integer.MAX_VALUE : RESPONSE_BYTES_MAX))
+                .whenComplete((done, failure) -> memory.held.close())
+                .exceptionally(failure -> {
+                    if (memory.refused && limit > 1) return Optional.empty();
+                    throw new CompletionException(Problems.unwrap(failure));
+                })
+                .thenCompose(response -> response.isPresent()
+                        ? completedFuture(response.get())
+                        : respond(request, query, Math.max(1, limit / 4)));
     }
 
-    private static <R> SliceResult<R> decode(Bytes response, InstanceQuery<R> query) {
+    private static Optional<Bytes> encode(SliceResult<?> slice, int bytesMax) {
+        Bytes header = new Encoder().text(Records.write(slice.header).toUtf8()).toBytes();
+        return Records.write(slice.result, bytesMax).map(header::concat);
+    }
+
+    private <R> CompletableFuture<SliceResult<R>> receive(
+            Bytes response, InstanceQuery<R> query, ResultMemory<R> memory) {
+        Runnable release = memory.hold(response);
+        return CompletableFuture.supplyAsync(() -> decode(response, query, memory.compact), workers)
+                .whenComplete((done, failure) -> release.run());
+    }
+
+    private static <R> SliceResult<R> decode(Bytes response, InstanceQuery<R> query, UnaryOperator<R> compact) {
         Decoder in = new Decoder(response.unsafeArray());
         SliceHeader header = Records.read(Bytes.utf8(in.text()), SliceHeader.class);
-        return new SliceResult<>(header, Records.read(Bytes.wrap(in.rest()), query.resultType()));
+        return new SliceResult<>(header, compact.apply(Records.read(Bytes.wrap(in.rest()), query.resultType())));
     }
 
     private <R> CompletableFuture<SliceResult<R>> evaluateSlice(
-            SliceRequest request, InstanceQuery<R> query, int limit) {
+            SliceRequest request, InstanceQuery<R> query, int limit, ResultMemory<R> memory) {
         InstanceSummary summary = new InstanceSummary(local.count(request.selection.scope), local.run());
         Instances.Slice slice = local.slice(request.selection.scope, request.from, limit);
-        return evaluate(request.selection, query, slice.records())
+        return evaluate(request.selection, query, slice.records(), memory)
                 .thenApply(result -> new SliceResult<>(new SliceHeader(summary, slice.next(), limit), result));
     }
 
     private <R> CompletableFuture<R> evaluate(
-            Selection selection, InstanceQuery<R> query, List<InstanceRecord> records) {
+            Selection selection, InstanceQuery<R> query, List<InstanceRecord> records, ResultMemory<R> memory) {
         CompletableFuture<List<InstanceRecord>> selected = selection.affectedBy.isEmpty()
                 ? completedFuture(records)
                 : impact.findTouched(selection.affectedBy, records);
-        return selected.thenApplyAsync(query::evaluate, workers);
+        return selected.thenApplyAsync(each -> memory.compact.apply(query.evaluate(each, memory::add)), workers);
     }
 
-    /** Counts the instance records that other nodes return for one query. Rollouts and policies depend on other queries, which are never refused. */
-    private final class ResultMemory {
+    /** Counts the results of one query. */
+    private final class ResultMemory<R> {
         private static final int DECODED_WEIGHT = 3;
 
-        private final Reservation held = local.memory().responses().reservation();
-        private final boolean hasRecords;
+        private final MemoryShare share = local.memory().responses();
+        private final Reservation held = share.reservation();
+        private final InstanceQuery<R> query;
+        private final UnaryOperator<R> compact;
+        private long bytes;
         private volatile boolean refused;
 
-        ResultMemory(InstanceQuery<?> query) {
-            hasRecords = query instanceof InstanceQuery.Statuses || query instanceof InstanceQuery.Search;
+        ResultMemory(InstanceQuery<R> query, UnaryOperator<R> compact) {
+            this.query = query;
+            this.compact = compact;
         }
 
-        synchronized Bytes count(Bytes response) {
+        /** Reserves memory until the query ends. It does so in steps, so that a small result is never refused. */
+        synchronized void add(long more) {
+            bytes += more;
             try {
-                if (hasRecords) InstanceSizes.reserveList(held, held.bytes() + (long) DECODED_WEIGHT * response.size());
-                return response;
+                if (bytes - held.bytes() > MemoryShare.SMALL_BYTES) InstanceSizes.reserveList(held, bytes);
             } catch (AttuneException e) {
-                refused = true;
-                throw e;
+                throw noteRefusal(e);
             }
+        }
+
+        /** Counts the response of another node before it waits for a worker. Run the result after decoding. */
+        Runnable hold(Bytes response) {
+            if (query instanceof InstanceQuery.Statuses
+                    || query instanceof InstanceQuery.Search
+                    || query instanceof InstanceQuery.ReadKeys) {
+                add((long) DECODED_WEIGHT * response.size());
+                return () -> {};
+            }
+            byte[] array = response.unsafeArray();
+            try {
+                // Rollouts depend on the ids, which are therefore never refused.
+                return query instanceof InstanceQuery.Ids || share.hasRoom(array)
+                        ? share.hold(array)
+                        : share.holdBeyondLimit(array);
+            } catch (AttuneException e) {
+                throw noteRefusal(e);
+            }
+        }
+
+        private AttuneException noteRefusal(AttuneException refusal) {
+            refused = true;
+            return refusal;
         }
     }
 }

@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,21 +86,35 @@ public record InstancePage(List<InstanceRecord> instances, List<Count> counts, i
         }
     }
 
-    /** A page of these, which have the wanted file and name. */
-    static InstancePage of(List<InstanceRecord> all, Wish wish) {
+    /**
+     * Returns a page of instances that have the wanted file and name.
+     *
+     * @param restrict copies an instance with only the files to show. Only the copies on the page are retained.
+     * @param reserve counts the bytes of the page
+     */
+    static InstancePage of(
+            List<InstanceRecord> all, Wish wish, UnaryOperator<InstanceRecord> restrict, LongConsumer reserve) {
         Map<Has, Integer> counts = new HashMap<>();
         List<InstanceRecord> candidates = new ArrayList<>();
         int found = 0;
         for (InstanceRecord each : all) {
-            List<FileRolloutStatus> files = FileRolloutStatus.of(each);
-            for (FileRolloutStatus one : files)
-                counts.merge(
-                        new Has(each.spec().application(), one.file(), one.release(), one.state()), 1, Integer::sum);
+            List<FileRolloutStatus> files = FileRolloutStatus.of(restrict.apply(each));
+            for (FileRolloutStatus one : files) {
+                Has has = new Has(each.spec().application(), one.file(), one.release(), one.state());
+                if (counts.merge(has, 1, Integer::sum) == 1) reserve.accept(InstanceSizes.estimateCount(has));
+            }
             if (!wish.isForAll() && files.stream().noneMatch(wish::fits)) continue;
             found++;
             if (wish.after.isEmpty() || place(each).compareTo(wish.after) > 0) candidates.add(each);
         }
-        return truncate(candidates, counts, found, wish.limit, false);
+        InstancePage page = truncate(candidates, counts, found, wish.limit, false);
+        List<InstanceRecord> shown = new ArrayList<>();
+        for (InstanceRecord each : page.instances) {
+            InstanceRecord copy = restrict.apply(each);
+            reserve.accept(InstanceSizes.estimateCopy(each, copy));
+            shown.add(copy);
+        }
+        return new InstancePage(List.copyOf(shown), page.counts, found, page.after);
     }
 
     /** Merges the pages that several nodes returned for one request. */

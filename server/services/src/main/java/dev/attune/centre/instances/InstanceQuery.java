@@ -8,9 +8,11 @@ import dev.attune.config.instance.InstanceRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /**
  * A query that each node evaluates over its own instances, so that only the result crosses the network. Queries and results travel as JSON
@@ -30,7 +32,8 @@ import java.util.Set;
 public sealed interface InstanceQuery<R> {
     Class<R> resultType();
 
-    R evaluate(List<InstanceRecord> instances);
+    /** @param reserve counts the bytes of a result that can outgrow the instances' own memory, and throws if they do not fit */
+    R evaluate(List<InstanceRecord> instances, LongConsumer reserve);
 
     /** Returns the records without their read keys. */
     record Statuses() implements InstanceQuery<InstanceRecord[]> {
@@ -40,7 +43,7 @@ public sealed interface InstanceQuery<R> {
         }
 
         @Override
-        public InstanceRecord[] evaluate(List<InstanceRecord> instances) {
+        public InstanceRecord[] evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
             return instances.stream().map(InstanceRecord::withoutReadKeys).toArray(InstanceRecord[]::new);
         }
     }
@@ -53,16 +56,20 @@ public sealed interface InstanceQuery<R> {
         }
 
         @Override
-        public InstancePage evaluate(List<InstanceRecord> instances) {
-            List<InstanceRecord> visible = new ArrayList<>();
-            for (InstanceRecord each : instances) {
-                if (!filter.names(each) || !mayRead(each, filter.file())) continue;
-                boolean allFiles = filter.file().isEmpty();
-                InstanceRecord shown = each.only(allFiles ? file -> mayRead(each, file) : filter.file()::equals);
-                if (allFiles || !shown.offered().isEmpty() || !shown.states().isEmpty())
-                    visible.add(shown.withoutReadKeys());
-            }
-            return InstancePage.of(visible, filter);
+        public InstancePage evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
+            String file = filter.file();
+            List<InstanceRecord> visible = instances.stream()
+                    .filter(each -> filter.names(each) && mayRead(each, file))
+                    .filter(each -> file.isEmpty()
+                            || each.offered().containsKey(file)
+                            || each.states().containsKey(file))
+                    .toList();
+            return InstancePage.of(visible, filter, this::restrict, reserve);
+        }
+
+        private InstanceRecord restrict(InstanceRecord instance) {
+            return instance.only(filter.file().isEmpty() ? file -> mayRead(instance, file) : filter.file()::equals)
+                    .withoutReadKeys();
         }
 
         private boolean mayRead(InstanceRecord instance, String file) {
@@ -79,7 +86,7 @@ public sealed interface InstanceQuery<R> {
         }
 
         @Override
-        public ReleaseTally evaluate(List<InstanceRecord> instances) {
+        public ReleaseTally evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
             return ReleaseTally.count(instances, file, release);
         }
     }
@@ -92,7 +99,7 @@ public sealed interface InstanceQuery<R> {
         }
 
         @Override
-        public KeyUsage evaluate(List<InstanceRecord> instances) {
+        public KeyUsage evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
             Set<String> keys = new HashSet<>();
             instances.stream().map(InstanceRecord::readKeys).distinct().forEach(keys::addAll);
             return new KeyUsage(
@@ -114,7 +121,7 @@ public sealed interface InstanceQuery<R> {
         }
 
         @Override
-        public IdLists evaluate(List<InstanceRecord> instances) {
+        public IdLists evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
             IdLists ids = new IdLists(new HashMap<>(), new HashMap<>());
             for (InstanceRecord each : instances)
                 (each.votes() ? ids.voting : ids.silent)
@@ -135,8 +142,16 @@ public sealed interface InstanceQuery<R> {
         }
 
         @Override
-        public Sender[] evaluate(List<InstanceRecord> instances) {
-            return instances.stream().map(Sender::of).toArray(Sender[]::new);
+        public Sender[] evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
+            // Instances with equal states share one map of them.
+            IdentityHashMap<Map<String, InstanceRecord.State>, Map<String, Long>> releases = new IdentityHashMap<>();
+            return instances.stream()
+                    .map(each -> new Sender(
+                            each.spec().id(),
+                            each.spec().ip(),
+                            each.spec().labels(),
+                            releases.computeIfAbsent(each.states(), Sender::findReleases)))
+                    .toArray(Sender[]::new);
         }
     }
 
@@ -147,14 +162,13 @@ public sealed interface InstanceQuery<R> {
             releases = Map.copyOf(releases);
         }
 
-        static Sender of(InstanceRecord instance) {
+        private static Map<String, Long> findReleases(Map<String, InstanceRecord.State> states) {
             Map<String, Long> releases = new HashMap<>();
-            instance.states().forEach((file, state) -> {
+            states.forEach((file, state) -> {
                 if (state.applied()) releases.put(file, state.release());
                 else if (state.running() != null) releases.put(file, state.running());
             });
-            return new Sender(
-                    instance.spec().id(), instance.spec().ip(), instance.spec().labels(), releases);
+            return Map.copyOf(releases);
         }
     }
 }

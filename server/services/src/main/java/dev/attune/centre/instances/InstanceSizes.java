@@ -12,6 +12,7 @@ import java.util.Map;
 final class InstanceSizes {
     private static final int INSTANCE_BYTES = 400;
     private static final int ENTRY_BYTES = 48;
+    private static final int COUNT_BYTES = 300;
 
     private InstanceSizes() {}
 
@@ -22,6 +23,19 @@ final class InstanceSizes {
     /** Returns the size of an instance with the status of its files, as a response lists it. */
     static long estimateStatus(InstanceRecord instance) {
         return estimateDescription(instance) + estimateOffers(instance.offered()) + estimateStates(instance.states());
+    }
+
+    /** Returns the size of one count of a page, including its JSON. */
+    static long estimateCount(InstancePage.Has has) {
+        return COUNT_BYTES + 3L * (has.application().length() + has.file().length());
+    }
+
+    /** Returns the size of a result of {@link InstanceRecord#only}, which shares the maps that it does not change. */
+    static long estimateCopy(InstanceRecord original, InstanceRecord copy) {
+        int entries = copy.states().size() + copy.offered().size();
+        boolean shared =
+                entries == original.states().size() + original.offered().size();
+        return ENTRY_BYTES * (shared ? 1L : 1L + entries);
     }
 
     static long estimateOffers(Map<String, Long> offered) {

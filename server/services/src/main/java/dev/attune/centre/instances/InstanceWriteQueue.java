@@ -45,6 +45,8 @@ final class InstanceWriteQueue implements Instances.Listener {
     private final Map<Long, Bytes> storedKeys = new HashMap<>();
     // An empty value deletes the record.
     private final Map<Bytes, Optional<InstanceRecord>> records = new LinkedHashMap<>();
+    // The keys of records that no transaction has included yet. Such a record needs no deletion.
+    private final Set<Bytes> unwritten = new HashSet<>();
     private final Set<SeenRejection> rejections = new HashSet<>();
     // By connection. A record stays counted after it is written, because every query reads the stored records.
     private final Map<Long, Reservation> rejectionMemory = new HashMap<>();
@@ -54,6 +56,7 @@ final class InstanceWriteQueue implements Instances.Listener {
 
     private static final class Summary {
 
+        boolean mayBeStored;
         int written;
         long dueMillis = Long.MAX_VALUE;
         int expected;
@@ -71,9 +74,13 @@ final class InstanceWriteQueue implements Instances.Listener {
         Summary summary = schedule(application, change == Instances.Change.UPDATED ? REPORT_MILLIS : 0);
         if (change == Instances.Change.LEFT) {
             Bytes key = storedKeys.remove(connection);
-            if (key != null) records.put(key, Optional.empty());
+            if (key != null) deleteRecord(key);
             Reservation held = rejectionMemory.remove(connection);
             if (held != null) held.close();
+            if (!summary.mayBeStored && instances.count(application) == 0) {
+                summaries.remove(application);
+                changed.remove(application);
+            }
         } else if (storesAll) {
             store(connection, record);
         } else {
@@ -95,9 +102,16 @@ final class InstanceWriteQueue implements Instances.Listener {
     }
 
     private void store(long connection, InstanceRecord record) {
+        boolean isFirst = !storedKeys.containsKey(connection);
         Bytes key = storedKeys.computeIfAbsent(
                 connection, absent -> InstanceRecord.key(record.spec().toSpec(), instances.run() + "-" + connection));
+        if (isFirst && !records.containsKey(key)) unwritten.add(key);
         records.put(key, Optional.of(record));
+    }
+
+    private void deleteRecord(Bytes key) {
+        if (unwritten.remove(key)) records.remove(key);
+        else records.put(key, Optional.empty());
     }
 
     private Summary schedule(InstanceScope application, long delayMillis) {
@@ -128,6 +142,7 @@ final class InstanceWriteQueue implements Instances.Listener {
     /** Takes over a summary that an earlier process of this node wrote. */
     synchronized void inherit(InstanceScope application, int count) {
         Summary summary = schedule(application, 0);
+        summary.mayBeStored = true;
         summary.expected = count;
         summary.expectedUntilMillis = monotonicMillis.getAsLong() + RECONNECT_MILLIS;
     }
@@ -136,7 +151,7 @@ final class InstanceWriteQueue implements Instances.Listener {
     synchronized boolean setStoresAll(boolean all) {
         if (storesAll == all) return false;
         storesAll = all;
-        storedKeys.values().forEach(key -> records.put(key, Optional.empty()));
+        storedKeys.values().forEach(this::deleteRecord);
         storedKeys.clear();
         forgetWrites();
         return true;
@@ -166,6 +181,7 @@ final class InstanceWriteQueue implements Instances.Listener {
             var each = left.next();
             Bytes value = each.getValue().map(InstanceRecord::encode).orElse(Bytes.EMPTY);
             bytes += value.size();
+            unwritten.remove(each.getKey());
             writes.add(
                     each.getValue().isEmpty()
                             ? Operation.Delete.of(each.getKey())
@@ -184,6 +200,7 @@ final class InstanceWriteQueue implements Instances.Listener {
             int count = instances.count(application);
             if (now < summary.dueMillis || (count < summary.expected && now < summary.expectedUntilMillis)) continue;
             left.remove();
+            summary.mayBeStored = true;
             summary.written = count;
             summary.expected = 0;
             summary.dueMillis = Long.MAX_VALUE;

@@ -292,6 +292,61 @@ final class InstanceDirectoryTest {
         assertThat(service.countTouched(ADA, FILE).join().value()).isEqualTo(20);
     }
 
+    @Test
+    void senders_shareEqualReleases_andCountUntilTheyAreDecoded() {
+        first.connect("a", 2).forEach(each -> report(each, 1, true));
+        second.connect("b", 1);
+        advance(1);
+        MemoryShare share = first.directory.local().memory().responses();
+        AtomicLong peak = new AtomicLong();
+
+        var parts = first.directory
+                .query(
+                        InstanceDirectory.Selection.of("prod", ""),
+                        new InstanceQuery.Senders(),
+                        ReadLevel.STALE,
+                        slice -> {
+                            peak.accumulateAndGet(share.used(), Math::max);
+                            return slice;
+                        })
+                .join()
+                .value();
+
+        assertThat(parts.get(1).result()[0].releases())
+                .isSameAs(parts.get(1).result()[1].releases());
+        assertThat(peak).hasPositiveValue();
+        assertThat(share.used()).isZero();
+    }
+
+    @Test
+    void countsOfManyApplications_areLimited_onEveryNode() {
+        budget.set(8 << 20);
+        for (Node node : List.of(first, second)) {
+            for (int i = 0; i < 200; i++)
+                rejectManyFiles(
+                        node.directory.local().joined(ADA, InstanceSpec.of("i", node.name, "app" + i), Set.of(), true),
+                        1);
+            advance(1);
+
+            assertThatThrownBy(service.find(ADA, node.name, InstancePage.Wish.unfiltered("", "", 1))::join)
+                    .hasMessageContaining("The list of instances needs more than");
+            assertThat(node.directory.local().memory().responses().used()).isZero();
+        }
+    }
+
+    @Test
+    void instanceThatLeavesBeforeAnyWrite_leavesNothingInTheQueue() {
+        InstanceWriteQueue queue = new InstanceWriteQueue(first.directory.local(), now::get);
+        first.directory.local().addListener(queue);
+        InstanceRegistry.Entry only = first.connect("a", 1).get(0);
+        report(only, 1, false);
+
+        only.left();
+
+        assertThat(queue.isEmpty()).isTrue();
+        assertThat(queue.deleteSummaries()).isEmpty();
+    }
+
     private static void rejectManyFiles(InstanceRegistry.Entry instance, long release) {
         instance.report(
                 IntStream.range(0, 100)

@@ -5,6 +5,7 @@ import dev.attune.centre.subscribe.SharedUpdate;
 import dev.attune.centre.subscribe.SubscriptionMessage;
 import dev.attune.centre.subscribe.SubscriptionService;
 import dev.attune.centre.subscribe.SubscriptionSink;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
@@ -72,9 +73,9 @@ public final class FollowedFiles {
             started.set(reading);
             state.whenComplete((done, failure) -> reading.close());
         });
-        return state.copy()
+        return ReadAccount.propagate(state.copy()
                 .orTimeout(STATE_SECONDS_MAX, TimeUnit.SECONDS)
-                .exceptionallyCompose(failure -> awaitIfLarge(state, started.get()));
+                .exceptionallyCompose(failure -> awaitIfLarge(state, started.get())));
     }
 
     /** A read of large files is refused when it arrives, or else waits for its turn. */

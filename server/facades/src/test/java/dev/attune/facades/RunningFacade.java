@@ -90,13 +90,8 @@ public final class RunningFacade implements AutoCloseable {
         FileWrites writes = new FileWrites(keyspace, clock, FileService.TEXT_BYTES_MAX, secrets, workers);
         files = new FileService(writes);
         fileSettings = new SettingsService(new KeyspaceClient(keyspace), audit);
-        RolloutNode.Dependencies given = new RolloutNode.Dependencies(
-                keyspace,
-                workers,
-                timer,
-                () -> false,
-                clock,
-                MemoryBudget.ofHeap().rollouts());
+        RolloutNode.Dependencies given =
+                new RolloutNode.Dependencies(keyspace, workers, timer, () -> false, clock, MemoryBudget.ofHeap());
         InstanceDirectory instances = InstanceDirectory.ofSingleNode(keyspace, clock);
         RolloutParts rollouts = new RolloutParts(given, writes, instances, audit, GuardCheck.NONE);
         Authorizer authorizer = token -> token.or(() -> Optional.ofNullable(options.get("anonymous")))

@@ -2,7 +2,9 @@ package dev.attune.autopilot.prometheus;
 
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.verdicts.Guards;
+import dev.attune.centre.concurrent.AsyncLoop;
 import dev.attune.centre.rollouts.GuardCheck;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.tuning.policy.GuardSpec;
@@ -24,12 +26,18 @@ public record ExternalGuardCheck(Guards guards, PrometheusClient prometheus, Ale
 
     @Override
     public CompletableFuture<Void> check(String environment, Collection<String> applications, String text) {
-        CompletableFuture<Void> checked = CompletableFuture.completedFuture(null);
-        for (GuardSpec guard : guards.read(text))
-            for (String application : applications)
-                checked = checked.thenCompose(done -> findProblem(new SignalScope(environment, application), guard))
-                        .thenAccept(problem -> refuse(guard, problem));
-        return checked.thenCompose(done -> next.check(environment, applications, text));
+        List<GuardSpec> external = guards.read(text).stream()
+                .filter(GuardSpec.External.class::isInstance)
+                .toList();
+        List<String> names = List.copyOf(applications);
+        AsyncLoop loop = new AsyncLoop(Runnable::run);
+        return loop.map(external, guard -> loop.map(names, name -> check(new SignalScope(environment, name), guard))
+                        .thenAccept(all -> {}))
+                .thenCompose(done -> next.check(environment, applications, text));
+    }
+
+    private CompletableFuture<Void> check(SignalScope scope, GuardSpec guard) {
+        return ReadAccount.propagate(findProblem(scope, guard)).thenAccept(problem -> refuse(guard, problem));
     }
 
     private CompletableFuture<String> findProblem(SignalScope scope, GuardSpec guard) {

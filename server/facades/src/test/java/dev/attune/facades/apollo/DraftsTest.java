@@ -78,13 +78,7 @@ final class DraftsTest {
         Audit audit = new Audit(clock);
         FileWrites writes =
                 new FileWrites(keyspace, clock, FileService.TEXT_BYTES_MAX, new Secrets(SecretKeys.none()), workers);
-        var node = new RolloutNode.Dependencies(
-                store,
-                workers,
-                workers,
-                () -> false,
-                clock,
-                MemoryBudget.ofHeap().rollouts());
+        var node = new RolloutNode.Dependencies(store, workers, workers, () -> false, clock, MemoryBudget.ofHeap());
         var rollouts =
                 new RolloutParts(node, writes, InstanceDirectory.ofSingleNode(store, clock), audit, GuardCheck.NONE);
         settings = new SettingsService(new KeyspaceClient(store), audit);

@@ -79,7 +79,7 @@ final class SignalWiring {
                 core.threads().timer(),
                 () -> core.status().isLeader(),
                 clock,
-                core.host().memory().rollouts());
+                core.host().memory());
         return new RolloutParts(
                 dependencies,
                 writes,

@@ -217,6 +217,12 @@ final class StoredListLimitTest extends SharedNodeFixture {
         ok("DELETE " + app + "/files/old.policy", "");
         ok("GET " + app + "/tune/policies/new", "");
         ok("PUT " + app + "/files/application.yaml", "k: 2");
+        memory.heapBytes = SMALL_HEAP;
+        assertThat(send(
+                                "PUT /envs/tuned/apps/b/files/third.policy",
+                                "kind: RolloutPolicy\nmetadata: {name: r, app: b}\nspec: {stages: [1, 100%]}")
+                        .body())
+                .contains("more than 2 policy files, including deleted ones");
     }
 
     private String submitForReview(String environment, String files) throws Exception {

@@ -7,6 +7,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The chain of audit records. The leader gives records that wait their place, in the order of their revisions; a chain
@@ -64,26 +66,37 @@ public final class AuditTrail {
 
     /** Chains what waits; completes when nothing does. Safe on several members: the head decides who was first. */
     public CompletableFuture<Void> seal() {
-        Operation.Range waiting = Operation.Range.of(AuditRecord.waiting()).withLimit(READ_AT_ONCE);
+        Operation.Range waiting = Operation.Range.of(AuditRecord.waiting())
+                .withView(Operation.View.KEYS_ONLY)
+                .withLimit(READ_AT_ONCE);
         return reads.found(waiting, ReadLevel.LINEARIZABLE).thenCompose(found -> {
             if (found.keyValues().isEmpty()) return CompletableFuture.completedFuture(null);
             List<KeyValue> ordered = new ArrayList<>(found.keyValues());
             ordered.sort(Comparator.comparingLong(KeyValue::createRevision).thenComparing(KeyValue::key));
+            boolean more = ordered.size() == READ_AT_ONCE;
             return head().thenCompose(head ->
                             chain(end(head), head.map(KeyValue::modRevision).orElse(0L), ordered))
-                    .thenCompose(all ->
-                            all && ordered.size() == READ_AT_ONCE ? seal() : CompletableFuture.completedFuture(null));
+                    .thenCompose(all -> all && more ? seal() : CompletableFuture.completedFuture(null));
         });
     }
 
     /** Writes links behind {@code head}, which must still be of {@code headRevision}; whether all could be written. */
     private CompletableFuture<Boolean> chain(AuditLink.Head head, long headRevision, List<KeyValue> waiting) {
         if (waiting.isEmpty()) return CompletableFuture.completedFuture(true);
-        List<KeyValue> part = waiting.subList(0, Math.min(SEALED_AT_ONCE, waiting.size()));
+        List<Bytes> keys =
+                waiting.stream().limit(SEALED_AT_ONCE).map(KeyValue::key).toList();
+        return reads.keys(keys, ReadLevel.STALE)
+                .thenCompose(part -> append(head, headRevision, part, waiting.subList(keys.size(), waiting.size())));
+    }
+
+    private CompletableFuture<Boolean> append(
+            AuditLink.Head head, long headRevision, List<@Nullable KeyValue> part, List<KeyValue> rest) {
         List<Operation> writes = new ArrayList<>();
         String previous = head.hash();
         long number = head.number();
         for (KeyValue each : part) {
+            // Another member was first.
+            if (each == null) return CompletableFuture.completedFuture(false);
             AuditLink link =
                     AuditLink.after(previous, ++number, each.createRevision(), AuditRecord.decode(each.value()));
             writes.add(Operation.Put.of(link.key(), link.encode()));
@@ -95,7 +108,7 @@ public final class AuditTrail {
         Compare same = Compare.modRevisionIs(AuditLink.Head.key(), headRevision);
         return reads.run(new Operation.Txn(List.of(same), writes, List.of()))
                 .thenCompose(done -> done.succeeded()
-                        ? chain(next, done.revision(), waiting.subList(part.size(), waiting.size()))
+                        ? chain(next, done.revision(), rest)
                         : CompletableFuture.completedFuture(false));
     }
 

@@ -67,34 +67,45 @@ public final class SecretRoutes implements Routes {
     }
 
     private CompletableFuture<RotationResponse> submit(Principal caller, String environment, String application) {
-        List<String> ids = new ArrayList<>();
-        return files.planRotation(caller, environment, application).thenCompose(rotated -> {
-            CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-            for (List<ChangeService.Text> texts : split(rotated))
-                all = all.thenCompose(done -> changes.create(caller, environment, MESSAGE, texts))
-                        .thenCompose(draft -> changes.submit(caller, environment, draft.id()))
-                        .thenAccept(submitted -> ids.add(submitted.id()));
-            return all.thenApply(done -> new RotationResponse(List.of(), emptyToNull(ids)));
-        });
+        RotationSubmitter submitter = new RotationSubmitter(caller, environment);
+        return files.planRotation(caller, environment, application, submitter::add)
+                .thenCompose(done -> submitter.flush())
+                .thenApply(done -> new RotationResponse(List.of(), emptyToNull(submitter.ids)));
     }
 
-    /** Splits the files into as few changes as the limits of a change allow. */
-    private static List<List<ChangeService.Text>> split(List<FileService.Reencrypted> files) {
-        List<List<ChangeService.Text>> all = new ArrayList<>();
-        List<ChangeService.Text> last = new ArrayList<>();
-        long bytes = 0;
-        for (FileService.Reencrypted each : files) {
-            bytes += each.content().size();
-            if (all.isEmpty() || last.size() == Change.FILES_MAX || bytes > Change.BYTES_MAX) {
-                last = new ArrayList<>();
-                all.add(last);
-                bytes = each.content().size();
-            }
-            var file = each.file();
-            last.add(new ChangeService.Text(
-                    new ChangeEdit(file.application(), file.cluster(), file.file(), false, each.base()),
-                    each.content()));
+    /** Submits files in as few changes as the limits of a change allow, and holds one change at a time. */
+    private final class RotationSubmitter {
+        private final Principal caller;
+        private final String environment;
+        private final List<String> ids = new ArrayList<>();
+        private final List<ChangeService.Text> texts = new ArrayList<>();
+        private long bytes;
+
+        RotationSubmitter(Principal caller, String environment) {
+            this.caller = caller;
+            this.environment = environment;
         }
-        return all;
+
+        CompletableFuture<Void> add(FileService.Reencrypted next) {
+            boolean full =
+                    texts.size() == Change.FILES_MAX || bytes + next.content().size() > Change.BYTES_MAX;
+            CompletableFuture<Void> flushed = full ? flush() : CompletableFuture.completedFuture(null);
+            var file = next.file();
+            texts.add(new ChangeService.Text(
+                    new ChangeEdit(file.application(), file.cluster(), file.file(), false, next.base()),
+                    next.content()));
+            bytes += next.content().size();
+            return flushed;
+        }
+
+        CompletableFuture<Void> flush() {
+            if (texts.isEmpty()) return CompletableFuture.completedFuture(null);
+            List<ChangeService.Text> change = List.copyOf(texts);
+            texts.clear();
+            bytes = 0;
+            return changes.create(caller, environment, MESSAGE, change)
+                    .thenCompose(draft -> changes.submit(caller, environment, draft.id()))
+                    .thenAccept(submitted -> ids.add(submitted.id()));
+        }
     }
 }

@@ -11,6 +11,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.http.memory.CountChecks;
 import dev.attune.http.memory.LargeWork;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
@@ -91,9 +92,10 @@ final class ContentCounter {
 
     /** Waits briefly for the newest state. After that, this node's state decides. */
     private CompletableFuture<FileSnapshot> readSnapshot(Coordinate file) {
-        return readLocalSnapshot(file).thenCompose(local -> writes.snapshot(file)
-                .exceptionally(noMajority -> local)
-                .completeOnTimeout(local, CountChecks.DECISION_MILLIS, TimeUnit.MILLISECONDS));
+        return readLocalSnapshot(file)
+                .thenCompose(local -> ReadAccount.propagate(writes.snapshot(file)
+                        .exceptionally(noMajority -> local)
+                        .completeOnTimeout(local, CountChecks.DECISION_MILLIS, TimeUnit.MILLISECONDS)));
     }
 
     private CompletableFuture<FileSnapshot> readLocalSnapshot(Coordinate file) {

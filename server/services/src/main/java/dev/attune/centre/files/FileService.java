@@ -207,24 +207,29 @@ public final class FileService {
      */
     public record Reencrypted(Coordinate file, long base, Bytes content) {}
 
-    /** Returns what {@link #rotate} would release, and writes nothing. */
-    public CompletableFuture<List<Reencrypted>> planRotation(Principal caller, String environment, String application) {
+    /** Passes what {@link #rotate} would release to {@code sink}, one file at a time, and writes nothing. */
+    public CompletableFuture<Void> planRotation(
+            Principal caller,
+            String environment,
+            String application,
+            Function<Reencrypted, CompletableFuture<Void>> sink) {
         caller.require(List.of(Verb.ADMIN), environment, application, "");
-        List<Reencrypted> planned = new ArrayList<>();
+
         return list(caller, environment, application, ReadLevel.LINEARIZABLE).thenCompose(listing -> {
             CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
             for (FileListing.Entry each : listing.files())
                 if (caller.rights().allows(Verb.ADMIN, each.file()))
                     chain = chain.thenCompose(
                                     done -> release(each.file(), each.pointer().stable(), listing.revision()))
-                            .thenAcceptAsync(
+                            .thenComposeAsync(
                                     current -> {
                                         Bytes content = secrets.reencrypt(each.file(), current.text());
-                                        if (!content.equals(current.text()))
-                                            planned.add(new Reencrypted(each.file(), current.number(), content));
+                                        return content.equals(current.text())
+                                                ? CompletableFuture.<Void>completedFuture(null)
+                                                : sink.apply(new Reencrypted(each.file(), current.number(), content));
                                     },
                                     writes.workers());
-            return chain.thenApply(done -> planned);
+            return chain;
         });
     }
 

@@ -25,6 +25,7 @@ public final class PolicySizeLimit {
     private static final int HEAP_DIVISOR = 256;
     // Higher than the limit for writes, so that concurrent releases and rollbacks do not stop a policy.
     private static final int LOADED_HEAP_DIVISOR = 192;
+    private static final int HEAP_BYTES_PER_PATH = 32 << 10;
     private static final int COMPILED_WEIGHT = 60;
 
     private PolicySizeLimit() {}
@@ -45,6 +46,9 @@ public final class PolicySizeLimit {
                     sources.stream().map(each -> PolicyTexts.source(each.key())).toList();
             List<Coordinate> replaced =
                     all.stream().filter(contents::containsKey).toList();
+            requireRoomForPaths(
+                    all.size(),
+                    contents.keySet().stream().filter(PolicyTexts::isPolicy).count() - replaced.size());
             return measure(reads, all).thenAcceptBoth(measure(reads, replaced), (total, freed) -> {
                 if (added > freed && total - freed + added > limit)
                     throw new AttuneException(
@@ -53,6 +57,16 @@ public final class PolicySizeLimit {
                                     + " bytes (derived from ATTUNE_HEAP). Delete some of them, or raise the heap size.");
             });
         });
+    }
+
+    /** The path of a deleted file stays listed, because a rollback can restore the file. */
+    private static void requireRoomForPaths(int listed, long added) {
+        long limit = ParseMeter.heapBytes() / HEAP_BYTES_PER_PATH;
+        if (added > 0 && listed + added > limit)
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "The cluster would have more than " + limit
+                            + " policy files, including deleted ones (derived from ATTUNE_HEAP). Reuse the path of one, or raise the heap size.");
     }
 
     /**

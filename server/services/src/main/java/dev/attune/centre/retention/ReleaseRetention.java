@@ -8,6 +8,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Compare;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class ReleaseRetention {
     private static final int BATCH = 50;
+    private static final int PAGE_KEYS = 5_000;
 
     private final KeyspaceClient reads;
     private final Audit audit;
@@ -65,11 +67,20 @@ public final class ReleaseRetention {
                     EnvironmentSettings rules = found.map(each -> EnvironmentSettings.decode(each.value()))
                             .orElse(EnvironmentSettings.NONE);
                     if (rules.keepReleases() == 0) return CompletableFuture.completedFuture(0);
-                    Operation.Range keys = Operation.Range.of(FileKeys.ofEnvironment(environment))
-                            .withView(Operation.View.KEYS_ONLY);
-                    return reads.found(keys, ReadLevel.LINEARIZABLE)
-                            .thenCompose(all -> files(rules, pointers(all.keyValues())));
+                    return removeInPages(rules, FileKeys.ofEnvironment(environment), 0);
                 });
+    }
+
+    private CompletableFuture<Integer> removeInPages(EnvironmentSettings rules, KeyRange rest, int removed) {
+        Operation.Range keys =
+                Operation.Range.of(rest).withView(Operation.View.KEYS_ONLY).withLimit(PAGE_KEYS);
+        return reads.found(keys, ReadLevel.LINEARIZABLE).thenCompose(page -> {
+            CompletableFuture<Integer> total =
+                    files(rules, pointers(page.keyValues())).thenApply(more -> removed + more);
+            if (page.keyValues().size() < PAGE_KEYS) return total;
+            Bytes next = page.keyValues().get(PAGE_KEYS - 1).key().concat(Bytes.wrap(new byte[1]));
+            return total.thenCompose(sum -> removeInPages(rules, new KeyRange(next, rest.end()), sum));
+        });
     }
 
     private static List<Coordinate> pointers(List<KeyValue> keys) {

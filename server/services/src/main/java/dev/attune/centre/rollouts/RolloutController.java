@@ -2,6 +2,8 @@ package dev.attune.centre.rollouts;
 
 import dev.attune.config.instance.FleetView;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.coordinate.Coordinator;
@@ -25,9 +27,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +67,8 @@ final class RolloutController {
             LongSupplier monotonicMillis,
             Runnable settle,
             Runnable catchUp,
-            Consumer<RolloutRecord> ended) {}
+            Consumer<RolloutRecord> ended,
+            MemoryBudget memory) {}
 
     RolloutController(ActiveRollouts rollouts, TransitionWriter writer, Enrolment enrolment, Host host) {
         this.rollouts = rollouts;
@@ -167,7 +172,8 @@ final class RolloutController {
 
     private void lookAtFiles(RolloutRecord record, Led one) {
         one.busy = true;
-        writer.stands(record).whenComplete((found, failure) -> onLane(one, failure, () -> one.files = found));
+        runCounted(() -> writer.stands(record))
+                .whenComplete((found, failure) -> onLane(one, failure, () -> one.files = found));
     }
 
     private CoordinatorInput around(RolloutId id, RolloutRecord record, Led one) {
@@ -187,7 +193,7 @@ final class RolloutController {
 
     private void carryOut(Rollout rollout, Transition transition, Led one) {
         one.busy = true;
-        writer.carryOut(rollout, transition, "rollout")
+        runCounted(() -> writer.carryOutOrAbort(rollout, transition))
                 .whenComplete((done, failure) -> onLane(one, failure, () -> {
                     // Also what was refused is looked at again only with what was in its way.
                     one.awaited = done.revision();
@@ -195,6 +201,10 @@ final class RolloutController {
                     if (transition instanceof Transition.Move move
                             && move.next().phase().isEnd()) host.ended().accept(move.next());
                 }));
+    }
+
+    private <T> CompletableFuture<T> runCounted(Supplier<CompletableFuture<T>> work) {
+        return new ReadAccount(host.memory(), () -> false).run(work);
     }
 
     private void onLane(Led one, @Nullable Throwable failure, Runnable then) {

@@ -7,6 +7,7 @@ import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.subscribe.SubscriptionService;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
@@ -97,7 +98,7 @@ public final class RolloutNode implements Voters {
             ScheduledExecutorService timer,
             BooleanSupplier leading,
             Clock clock,
-            MemoryShare memory) {}
+            MemoryBudget memory) {}
 
     RolloutNode(Dependencies given, TransitionWriter writer, Enrolment enrolment, RolloutMetrics meters) {
         this.keyspace = given.keyspace();
@@ -105,8 +106,8 @@ public final class RolloutNode implements Voters {
         this.timer = given.timer();
         this.leading = given.leading();
         this.meters = meters;
-        this.memory = given.memory();
-        this.held = given.memory().reservation();
+        this.memory = given.memory().rollouts();
+        this.held = memory.reservation();
         this.lane = new OrderedExecutor(given.workers(), this::failed);
         this.agent = new RolloutAgent(rollouts, reads, given.clock(), lane, this::later, this::settleSoon, meters);
         RolloutController.Host host = new RolloutController.Host(
@@ -115,7 +116,8 @@ public final class RolloutNode implements Voters {
                 () -> System.nanoTime() / 1_000_000,
                 this::moveSoon,
                 this::catchUp,
-                writer::forgetOld);
+                writer::forgetOld,
+                given.memory());
         this.controller = new RolloutController(rollouts, writer, enrolment, host);
     }
 

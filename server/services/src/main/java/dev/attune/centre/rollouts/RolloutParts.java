@@ -37,7 +37,8 @@ public final class RolloutParts {
                 audit,
                 given.clock(),
                 writer,
-                new RolloutOperations.Around(enrolment, node::moved, guards, given.memory()));
+                new RolloutOperations.Around(
+                        enrolment, node::moved, guards, given.memory().rollouts()));
         rollouts = new RolloutService(service, writes);
     }
 

@@ -1,6 +1,7 @@
 package dev.attune.centre.rollouts;
 
 import dev.attune.centre.audit.Audit;
+import dev.attune.centre.concurrent.AsyncLoop;
 import dev.attune.centre.files.RolloutScanner;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -14,14 +15,18 @@ import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.FilePointerState;
 import dev.attune.rollout.coordinate.PointerMove;
+import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceRef;
@@ -57,6 +62,8 @@ import org.slf4j.LoggerFactory;
 final class TransitionWriter {
     private static final Logger LOG = LoggerFactory.getLogger(TransitionWriter.class);
 
+    private static final int POINTER_BYTES = 512;
+
     private final KeyspaceClient reads;
     private final Audit audit;
     private final Clock clock;
@@ -89,6 +96,21 @@ final class TransitionWriter {
     CompletableFuture<KeyspaceClient.Done> carryOut(Rollout rollout, Transition transition, String who) {
         return write(rollout, transition, who).exceptionallyCompose(failure -> explainWait(rollout, failure)
                 .thenCompose(done -> CompletableFuture.failedFuture(failure)));
+    }
+
+    /** Runs an automatic transition. A stage that is too large to store aborts the rollout, because no retry would succeed. */
+    CompletableFuture<KeyspaceClient.Done> carryOutOrAbort(Rollout rollout, Transition transition) {
+        return carryOut(rollout, transition, "rollout").exceptionallyCompose(failure -> {
+            if (!(Problems.unwrap(failure) instanceof AttuneException refusal)
+                    || refusal.code() != ErrorCode.TOO_LARGE
+                    || !(transition instanceof Transition.Move move)
+                    || move.next().phase() != Phase.STAGE) return CompletableFuture.failedFuture(failure);
+            var abort = new RolloutControl(
+                    RolloutControl.Kind.ABORT,
+                    "Attune",
+                    "the next stage is too large to store: " + refusal.getMessage());
+            return carryOut(rollout, Coordinator.command(rollout, abort, clock.millis()), "rollout");
+        });
     }
 
     /** Stores why a rollout cannot start. Writes no audit record, because a full key index accepts only existing keys. */
@@ -164,23 +186,40 @@ final class TransitionWriter {
     }
 
     private CompletableFuture<List<Transition.Part>> parts(RolloutRecord next, List<PointerMove> moves) {
-        List<Bytes> keys = new ArrayList<>();
-        for (PointerMove each : moves) {
-            keys.add(FileKeys.pointer(each.file()));
-            // Only a pointer that moves to another release needs its content hash.
-            if (needsRelease(each)) keys.add(FileKeys.release(each.file(), each.stable()));
-        }
-        if (keys.isEmpty()) return CompletableFuture.completedFuture(List.of());
+        if (moves.isEmpty()) return CompletableFuture.completedFuture(List.of());
         CompletableFuture<Set<InstanceRef>> unasked =
                 SilentCanaries.areDrawn(next) ? silent.apply(next) : CompletableFuture.completedFuture(Set.of());
+        return ReadAccount.propagate(unasked).thenCompose(others -> {
+            long cohortBytes = (long) Long.BYTES * (moves.get(0).cohort().size() + others.size());
+            return ReadAccount.reserve(moves.size() * (POINTER_BYTES + cohortBytes) * MemoryBudget.READ_WEIGHT)
+                    .thenCompose(reserved -> new AsyncLoop(Runnable::run).map(moves, this::readHash))
+                    .thenCompose(hashes -> parts(next, moves, hashes, others));
+        });
+    }
+
+    /** Only a pointer that moves to another release needs its content hash. The releases may not fit in memory together. */
+    private CompletableFuture<String> readHash(PointerMove move) {
+        if (move.stable() == 0 || move.stable() == move.from().stable()) return CompletableFuture.completedFuture("");
+        return reads.one(FileKeys.release(move.file(), move.stable()), ReadLevel.STALE)
+                .thenApply(found -> found.map(
+                                each -> StoredRelease.decode(each).release().sha256())
+                        .orElse(""));
+    }
+
+    private CompletableFuture<List<Transition.Part>> parts(
+            RolloutRecord next, List<PointerMove> moves, List<String> hashes, Set<InstanceRef> others) {
+        List<Bytes> keys =
+                moves.stream().map(each -> FileKeys.pointer(each.file())).toList();
+
         // Whatever this node has: the transaction compares it.
-        return reads.keys(keys, ReadLevel.STALE).thenCombine(unasked, (found, others) -> {
+        return reads.keys(keys, ReadLevel.STALE).thenApply(found -> {
             List<Transition.Part> parts = new ArrayList<>();
             Map<Coordinate, FileMove> files =
                     next.plan().files().stream().collect(Collectors.toMap(FileMove::file, each -> each));
             // All files of a stage have the same cohort, so it is drawn once.
             Map<Cohort, Cohort> drawn = new HashMap<>();
             var stored = found.iterator();
+            var hash = hashes.iterator();
             for (PointerMove move : moves) {
                 UnaryOperator<Cohort> cohort =
                         before -> drawn.computeIfAbsent(before, same -> drawCohort(next, move, others, before));
@@ -190,7 +229,7 @@ final class TransitionWriter {
                         Objects.requireNonNull(files.get(move.file())),
                         cohort,
                         stored.next(),
-                        needsRelease(move) ? stored.next() : null));
+                        hash.next()));
             }
             return parts;
         });
@@ -202,16 +241,12 @@ final class TransitionWriter {
             FileMove file,
             UnaryOperator<Cohort> cohort,
             @Nullable KeyValue pointerKey,
-            @Nullable KeyValue release) {
+            String newHash) {
         Pointer pointer = pointerKey == null ? null : Pointer.decode(pointerKey);
         if (pointer == null || !stands(move.from(), pointer))
             throw new AttuneException(
                     ErrorCode.CONFLICT, move.file() + " does not stand where rollout " + next.number() + " left it.");
-        String sha256 = pointer.sha256();
-        if (move.stable() != pointer.stable())
-            sha256 = move.stable() == 0 || release == null
-                    ? ""
-                    : StoredRelease.decode(release).release().sha256();
+        String sha256 = move.stable() == pointer.stable() ? pointer.sha256() : newHash;
         Draft draft = new Draft(next.plan().author(), "", clock.millis(), Draft.ANY_BASE, next.number());
         RolloutLock before = pointer.hold();
         RolloutLock lock = move.rollout() == 0
@@ -275,9 +310,5 @@ final class TransitionWriter {
                     return reads.run(new Operation.Txn(List.of(), deletes, List.of()))
                             .thenAccept(done -> {});
                 });
-    }
-
-    private static boolean needsRelease(PointerMove move) {
-        return move.stable() != 0 && move.stable() != move.from().stable();
     }
 }

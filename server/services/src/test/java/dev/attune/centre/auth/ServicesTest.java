@@ -67,7 +67,6 @@ import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -216,8 +215,8 @@ final class ServicesTest {
         FileWrites writes = new FileWrites(store, Clock.systemUTC());
         FileService files = new FileService(writes);
         InstanceDirectory instances = InstanceDirectory.ofSingleNode(store, Clock.systemUTC());
-        MemoryShare share = MemoryBudget.ofHeap().rollouts();
-        var given = new RolloutNode.Dependencies(store, Runnable::run, timer, () -> false, Clock.systemUTC(), share);
+        MemoryBudget memory = MemoryBudget.ofHeap();
+        var given = new RolloutNode.Dependencies(store, Runnable::run, timer, () -> false, Clock.systemUTC(), memory);
         RolloutParts rollouts = new RolloutParts(given, writes, instances, audit, GuardCheck.NONE);
         rollouts(rollouts.rollouts());
         cluster(new ClusterService(willing(), new AuditLog(reads, audit)));
@@ -321,7 +320,10 @@ final class ServicesTest {
         matrix.row("FileService.regray/4", release, by -> files.regray(by, FILE, RULE, WHY));
         matrix.row("FileService.drop/4", Set.of(Verb.RELEASE), by -> files.drop(by, FILE, "canary", WHY));
         matrix.row("FileService.promote/5", Set.of(Verb.RELEASE), by -> files.promote(by, FILE, "canary", false, WHY));
-        matrix.row("FileService.planRotation/3", Set.of(Verb.ADMIN), by -> files.planRotation(by, "prod", "orders"));
+        matrix.row(
+                "FileService.planRotation/4",
+                Set.of(Verb.ADMIN),
+                by -> files.planRotation(by, "prod", "orders", each -> CompletableFuture.completedFuture(null)));
         Release stored = new Release(1, ReleaseKind.NORMAL, "ada", "", 0, 0, 0, "0".repeat(64), "0".repeat(32), TEXT);
         matrix.row(
                 "FileService.reveal/4",

@@ -2,6 +2,7 @@ package dev.attune.autopilot.tuning.engine;
 
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.tuning.signal.Selector;
 import java.time.Clock;
 import java.util.List;
@@ -35,7 +36,8 @@ public final class LeaderSignals implements PolicySignals {
     @Override
     public <T> CompletableFuture<T> ask(String environment, String application, Question<T> question) {
         SignalScope scope = new SignalScope(environment, application);
-        return CompletableFuture.supplyAsync(
-                () -> signals.ask(scope, clock.millis(), view -> question.answer(view.store(), view.fleet())), workers);
+        return ReadAccount.propagate(CompletableFuture.supplyAsync(
+                () -> signals.ask(scope, clock.millis(), view -> question.answer(view.store(), view.fleet())),
+                workers));
     }
 }

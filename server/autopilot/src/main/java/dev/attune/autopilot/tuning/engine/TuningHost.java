@@ -6,6 +6,7 @@ import dev.attune.autopilot.tuning.state.LeaderTerm;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
+import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.autopilot.tuning.state.TuningSnapshot;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.PolicySizeLimit;
@@ -13,6 +14,8 @@ import dev.attune.consensus.LogStatus;
 import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.signal.Selector;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,14 +109,18 @@ public final class TuningHost {
         return chain;
     }
 
-    /** Trials of climbs that are there no more, or climb no more. */
+    /** Cleans up after policies that were deleted or have stopped climbing. */
     private CompletableFuture<Void> orphans(LeaderTerm leadership, AppPolicies app) {
         CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
+        boolean crowded =
+                app.survey().hasTooManyStates() && app.survey().skipped().isEmpty();
         for (Map.Entry<PolicyId, PolicyState> each : app.survey().states().entrySet()) {
             PolicyId id = each.getKey();
             PolicyState.Moving moving = each.getValue().moving();
             boolean here = id.environment().equals(app.view().environment())
                     && id.application().equals(app.view().application());
+            if (here && crowded && moving == null && app.find(id.name()).isEmpty())
+                chain = chain.thenCompose(done -> forget(leadership, app.survey(), id));
             if (!here || moving == null || moving.trial() == null) continue;
             if (app.find(id.name()).filter(LoadedPolicy::climbs).isPresent()) continue;
             chain = chain.thenCompose(done -> ClimbIteration.orphaned(services, leadership, app.survey(), id))
@@ -122,6 +130,23 @@ public final class TuningHost {
                     });
         }
         return chain;
+    }
+
+    /** Deletes the state of a deleted policy. Its decisions go too, because the state holds their count. */
+    private CompletableFuture<Void> forget(LeaderTerm leadership, TuningSnapshot survey, PolicyId id) {
+        List<Operation> deletes = Stream.of(
+                        KeyRange.key(TuneKeys.state(id)),
+                        KeyRange.key(TuneKeys.profile(id)),
+                        TuneKeys.decisions(id, 0, Long.MAX_VALUE),
+                        TuneKeys.outcomes(id, 0, Long.MAX_VALUE))
+                .<Operation>map(each -> new Operation.Delete(each, false))
+                .toList();
+        return services.reads()
+                .run(new Operation.Txn(
+                        List.of(leadership.fence(), survey.unchanged(TuneKeys.state(id))), deletes, List.of()))
+                .thenAccept(done -> {
+                    if (done.succeeded()) LOG.info("event=policy-history-deleted policy={}", id);
+                });
     }
 
     private void want(AppPolicies app) {

@@ -1,6 +1,7 @@
 package dev.attune.autopilot.tuning.state;
 
 import dev.attune.centre.keyspace.KeyspaceClient;
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.PolicySizeLimit;
 import dev.attune.centre.policies.PolicyTexts;
@@ -10,6 +11,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.wire.Decoder;
+import dev.attune.store.ResultMeter;
 import dev.attune.tuning.guard.Budget;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,17 @@ public final class TuningSnapshot {
     /** Returns whether the {@link PolicySizeLimit} keeps the tuning policies of a file from running. */
     public boolean isSkipped(Coordinate file) {
         return skipped.contains(file);
+    }
+
+    /** Returns whether the policy states are so large that those of deleted policies must go. */
+    public boolean hasTooManyStates() {
+        KeyRange states = TuneKeys.states();
+        return found.subMap(states.start(), states.end()).values().stream()
+                        .mapToLong(each -> (long) ResultMeter.KEY_OVERHEAD_BYTES
+                                + each.key().size()
+                                + each.value().size())
+                        .sum()
+                > ListLimit.readableBytes() / 10;
     }
 
     public Set<Coordinate> skipped() {

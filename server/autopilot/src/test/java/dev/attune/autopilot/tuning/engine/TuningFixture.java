@@ -124,13 +124,8 @@ final class TuningFixture implements AutoCloseable {
         Audit audit = new Audit(clock);
 
         rollouts = new SteppedRollouts(reads, audit, clock);
-        RolloutNode.Dependencies node = new RolloutNode.Dependencies(
-                keyspace,
-                Runnable::run,
-                timer,
-                () -> true,
-                clock,
-                MemoryBudget.ofHeap().rollouts());
+        RolloutNode.Dependencies node =
+                new RolloutNode.Dependencies(keyspace, Runnable::run, timer, () -> true, clock, MemoryBudget.ofHeap());
         PolicyCache shelf = writes.policyCache();
         services = new TuningServices(
                 reads,

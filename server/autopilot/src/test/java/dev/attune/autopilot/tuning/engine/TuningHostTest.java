@@ -7,7 +7,9 @@ import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
+import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.centre.files.Edit;
+import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.model.Bytes;
@@ -15,10 +17,13 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.tuning.decision.RecordedDecision;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -70,6 +75,31 @@ class TuningHostTest {
 
         assertThat(bed.value()).isEqualTo("small");
         assertThat(bed.state(TuningFixture.QUEUE).moving()).isNull();
+    }
+
+    @Test
+    void historyOfADeletedPolicy_staysUntilTheStatesAreTooLarge() {
+        releaseSwitchPolicy("");
+        var state = bed.state(TuningFixture.QUEUE).encode();
+        IntFunction<Operation> addDeleted = i ->
+                Operation.Put.of(TuneKeys.state(new PolicyId("prod", i == 0 ? "orders" : "other", "gone" + i)), state);
+        var gone = TuneKeys.state(new PolicyId("prod", "orders", "gone0"));
+        bed.reads
+                .run(new Operation.Txn(List.of(), List.of(addDeleted.apply(0)), List.of()))
+                .join();
+        bed.steps(host, 1);
+        assertThat(bed.reads.one(gone, ReadLevel.STALE).join()).isPresent();
+
+        int many = (int) (ListLimit.readableBytes() / 10 / (128 + state.size()));
+        bed.reads
+                .run(new Operation.Txn(
+                        List.of(), IntStream.range(1, many).mapToObj(addDeleted).toList(), List.of()))
+                .join();
+        bed.steps(host, 1);
+
+        assertThat(bed.reads.one(gone, ReadLevel.STALE).join()).isEmpty();
+        assertThat(bed.decisions(TuningFixture.QUEUE))
+                .anyMatch(each -> each.made().release() > 0);
     }
 
     @Test

@@ -204,7 +204,14 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void write(ClientFrame.Write frame) {
         notices.countWrite();
-        call(frame.id(), () -> services.keys().write(principal, frame.requestId(), frame.operation()));
+        Supplier<CompletableFuture<CommandResult>> write =
+                () -> services.keys().write(principal, frame.requestId(), frame.operation());
+        // The writes share counts only one of the three copies of a pending write.
+        call(
+                frame.id(),
+                frameBytes <= MemoryShare.SMALL_BYTES
+                        ? write
+                        : () -> services.memory().parsing().during(2 * frameBytes, write));
     }
 
     @Override

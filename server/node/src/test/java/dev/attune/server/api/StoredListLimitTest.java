@@ -220,7 +220,7 @@ final class StoredListLimitTest extends SharedNodeFixture {
         memory.heapBytes = SMALL_HEAP;
         assertThat(send(
                                 "PUT /envs/tuned/apps/b/files/third.policy",
-                                "kind: RolloutPolicy\nmetadata: {name: r, app: b}\nspec: {stages: [1, 100%]}")
+                                "kind: RolloutPolicy\nmetadata: {name: r, app: b}\nspec: {match: {keys: [k]}, stages: [1, 100%]}")
                         .body())
                 .contains("more than 2 policy files, including deleted ones");
     }

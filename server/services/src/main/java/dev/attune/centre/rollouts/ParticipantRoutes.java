@@ -144,7 +144,10 @@ public final class ParticipantRoutes implements Routes {
                     "session: not open on this node for this token. Open the event stream again and post to the same node.");
         if (!states.isEmpty()) participant.entry.report(states, List.of());
         return participant.seat.thenApply(seat -> {
-            answer.ifPresent(seat::answered);
+            if (answer.isPresent() && !seat.offer(answer.get()))
+                throw new AttuneException(
+                        ErrorCode.OVERLOADED,
+                        "Too many responses of this instance are waiting, and this node's memory for rollouts is in use.");
             return Reply.empty(204);
         });
     }

@@ -23,7 +23,7 @@ public interface Voters {
 
     /** A subscription that takes part. */
     interface Seat {
-        /** Queues its response to a directive. Returns false if there is no room; the caller must then end the subscription. */
+        /** Queues its response to a directive. Returns false if there is no room, which the caller must report to the instance. */
         boolean offer(Answer answer);
 
         /** It ended. */

@@ -1,6 +1,7 @@
 package dev.attune.http;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -19,6 +20,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -78,6 +80,11 @@ public final class Json {
             throw new IllegalStateException(
                     "not writable as JSON: " + value.getClass().getName(), e);
         }
+    }
+
+    /** Writes the value as compact UTF-8, and leaves the stream open. */
+    public static void write(Object value, OutputStream out) throws IOException {
+        MAPPER.writer().without(JsonGenerator.Feature.AUTO_CLOSE_TARGET).writeValue(out, value);
     }
 
     /** Reads a record or other value class; fails with {@code INVALID_ARGUMENT}. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a route answers: bytes, or a stream of events that goes on. Immutable. */
 public final class Reply {
-    /** The memory that is reserved for a download: the chunks on their way to the client, and the file that an export is writing. */
+    /** The least memory that is reserved for a download. A handler that needs more reserves it in {@link Request#responseMemory}. */
     public static final long DOWNLOAD_BYTES = 4 << 20;
 
     /** Names the revision that the answer shows, or that the write produced. */

@@ -70,7 +70,8 @@ final class RequestRunner {
         if (reply.download() != null) {
             Reservation held = responses.reservation();
             // A handler that has reserved the memory is not refused again.
-            if (request.responseMemory().bytes() >= Reply.DOWNLOAD_BYTES) held.resize(Reply.DOWNLOAD_BYTES);
+            long reserved = request.responseMemory().bytes();
+            if (reserved >= Reply.DOWNLOAD_BYTES) held.resize(reserved);
             else held.require(Reply.DOWNLOAD_BYTES);
             return new Counted(reply, held::close);
         }

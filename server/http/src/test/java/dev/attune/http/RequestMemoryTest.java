@@ -258,6 +258,21 @@ class RequestMemoryTest {
     }
 
     @Test
+    void download_retainsWhatItsHandlerReserved() throws IOException {
+        CompletableFuture<Long> used = new CompletableFuture<>();
+        running.table.add(Route.get("/backup", Permission.PUBLIC, "backup", request -> {
+            request.responseMemory().require(3 * Reply.DOWNLOAD_BYTES);
+            return Reply.download(
+                            "text/plain",
+                            out -> used.complete(memory.responses().used()))
+                    .now();
+        }));
+        assertThat(get("/backup", "\r\n\r\n")).startsWith("HTTP/1.1 200");
+        assertThat(used.join()).isEqualTo(3 * Reply.DOWNLOAD_BYTES);
+        awaitAllReleased();
+    }
+
+    @Test
     void largeEvents_areWrittenInSlicesAndKeepTheirOrder() throws Exception {
         running.budgetBytes.set(100_000_000);
         // The odd length puts the end of a piece into a surrogate pair.

@@ -15,6 +15,7 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.http.memory.LargeWork;
 import dev.attune.model.Bytes;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,7 +27,8 @@ public final class FlagPreviewRoutes implements Routes {
                         "/api/v1/flags/evaluate",
                         Permission.READ,
                         "previewFlag",
-                        request -> CompletableFuture.supplyAsync(() -> evaluate(request)))
+                        // Even a short rule can build large strings.
+                        request -> CompletableFuture.supplyAsync(() -> evaluate(request), LargeWork::execute))
                 .needs(Verb.READ)
                 .accepts(FlagPreviewRequest.class)
                 .returns(200, FlagPreviewResponse.class)
@@ -41,7 +43,8 @@ public final class FlagPreviewRoutes implements Routes {
         if (!context.isObject()) throw FileRequests.invalid("context: not a JSON object");
         Bucketing bucketing =
                 FileRequests.checked(() -> Bucketing.parse(requireNonNullElse(body.bucketing(), "current")));
-        FlagEvaluation result = FlagSet.parse(body.text(), bucketing).evaluate(body.flag(), context);
+        FlagEvaluation result =
+                FlagSet.parse(body.text(), bucketing, body.flag()::equals).evaluate(body.flag(), context);
         if (!(result instanceof FlagEvaluation.Value found))
             throw FileRequests.invalid(((FlagEvaluation.Failure) result).details());
         JsonNode value = found.value();

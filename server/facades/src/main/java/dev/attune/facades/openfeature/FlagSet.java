@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The flags of a file in flagd's format. Parsing is lenient, because stored files may be invalid. Immutable. */
@@ -75,6 +76,11 @@ final class FlagSet {
 
     /** Fails with {@code INVALID_ARGUMENT} if the content is not JSON. */
     static FlagSet parse(String text, Bucketing bucketing) {
+        return parse(text, bucketing, name -> true);
+    }
+
+    /** Parses only the wanted flags, so that the file's metadata is not copied into the others. */
+    static FlagSet parse(String text, Bucketing bucketing, Predicate<String> wanted) {
         JsonNode file = Json.tree(Bytes.utf8(text));
         JsonNode metadata = merge(Json.object(), file.path("metadata"));
         RuleLinker linker = new RuleLinker(file.path(EVALUATORS));
@@ -86,10 +92,12 @@ final class FlagSet {
                     ErrorCode.TOO_LARGE,
                     "The file's metadata is copied into each flag, which needs more than " + limit
                             + " bytes, this node's limit (derived from ATTUNE_HEAP).");
-        definitions.properties().forEach(each -> flags.put(each.getKey(), parse(each.getValue(), metadata, linker)));
+        for (Map.Entry<String, JsonNode> each : definitions.properties())
+            if (wanted.test(each.getKey())) flags.put(each.getKey(), parse(each.getValue(), metadata, linker));
         if (definitions.isArray())
             for (JsonNode each : definitions)
-                if (each.hasNonNull("key")) flags.put(each.get("key").asText(), parse(each, metadata, linker));
+                if (each.hasNonNull("key") && wanted.test(each.get("key").asText()))
+                    flags.put(each.get("key").asText(), parse(each, metadata, linker));
         return new FlagSet(() -> text, file.path(EVALUATORS), metadata, flags, bucketing);
     }
 

@@ -36,6 +36,15 @@ final class FlagSetTest {
         return value.value() + " " + value.variant() + " " + value.reason();
     }
 
+    @Test
+    void unwantedFlags_areNotParsed() {
+        for (String flags : new String[] {"{'a': {}, 'b': {}}", "[{'key': 'a'}, {'key': 'b'}]"}) {
+            String content = ("{'flags': " + flags + "}").replace('\'', '"');
+            assertThat(FlagSet.parse(content, Bucketing.CURRENT, "b"::equals).names())
+                    .containsExactly("b");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

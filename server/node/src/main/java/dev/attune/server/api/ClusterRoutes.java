@@ -23,6 +23,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** The cluster: status, members, leadership, backup. */
 public final class ClusterRoutes implements Routes {
+    // The largest record, the buffer that it is read from, and the chunks on their way to the client.
+    private static final long BACKUP_BYTES = 12 << 20;
+
     private final ClusterService cluster;
     private final RestoreService restores;
     private final RebalanceService rebalancing;
@@ -122,6 +125,7 @@ public final class ClusterRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> snapshot(Request request) {
+        request.responseMemory().require(BACKUP_BYTES);
         return cluster.backup(request.principal(), request.queryFlag("stale"))
                 .thenApply(backup -> Reply.download("application/octet-stream", backup::write)
                         .header("Content-Disposition", "attachment; filename=\"attune.snapshot\"")

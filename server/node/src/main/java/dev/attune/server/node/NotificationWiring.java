@@ -28,7 +28,8 @@ final class NotificationWiring {
                         core.keyspace(),
                         core.threads().workers(),
                         () -> core.status().isLeader(),
-                        clock),
+                        clock,
+                        core.host().memory()),
                 sender,
                 metrics);
         core.threads()

@@ -140,8 +140,7 @@ final class StoredListLimitTest extends SharedNodeFixture {
                         + join(150, "{'path': 'a/default/#.txt', 'origin': '" + TEXT.repeat(8) + "'}") + "]}");
         memory.heapBytes = SMALL_HEAP;
 
-        assertThat(send("GET " + env + "/export?settings=true", "").body())
-                .contains("TOO_LARGE", "The stored file settings exceed");
+        assertThat(send("GET " + env + "/export?settings=true", "").body()).contains("attune.json", "a/default/");
         assertThat(send("GET " + env + "/sources/git", "").body())
                 .contains("TOO_LARGE", "The stored paths of managed files exceed");
 

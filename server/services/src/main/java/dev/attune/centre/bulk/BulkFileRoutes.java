@@ -101,8 +101,6 @@ public final class BulkFileRoutes implements Routes {
                 FileRequests.name("environment", request.path("env")),
                 request.query("app").map(each -> FileRequests.name("application", each)),
                 request.queryFlag("settings"));
-        // Reserved first, because the list of files is collected before the download starts.
-        request.responseMemory().require(Reply.DOWNLOAD_BYTES);
-        return service.export(request.principal(), wish);
+        return service.export(request.principal(), wish, request.responseMemory());
     }
 }

@@ -15,6 +15,7 @@ import dev.attune.centre.secrets.Secrets;
 import dev.attune.centre.transfer.EnvironmentExporter;
 import dev.attune.centre.transfer.ImportChecker;
 import dev.attune.http.Reply;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.Coordinate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,9 +44,9 @@ public final class BulkFileService {
     }
 
     /** The current files that the caller may see, as a zip. Fails with {@code TOO_LARGE}. */
-    public CompletableFuture<Reply> export(Principal caller, EnvironmentExporter.Wish wish) {
+    public CompletableFuture<Reply> export(Principal caller, EnvironmentExporter.Wish wish, Reservation memory) {
         caller.require(List.of(Verb.READ), wish.environment(), "", "");
-        return export.of(caller, wish);
+        return export.of(caller, wish, memory);
     }
 
     /** Says what releasing texts would do, and changes nothing. */

@@ -6,7 +6,6 @@ import dev.attune.access.Verb;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.KeyspaceClient;
-import dev.attune.centre.keyspace.ListLimit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -50,8 +49,14 @@ public final class SettingsService {
     }
 
     public CompletableFuture<FileSettings> file(Principal caller, String environment, String application, String file) {
+        return file(caller, environment, application, file, ReadLevel.LINEARIZABLE);
+    }
+
+    /** Returns the settings of a file in a state that is at least this recent. */
+    public CompletableFuture<FileSettings> file(
+            Principal caller, String environment, String application, String file, ReadLevel level) {
         caller.require(List.of(Verb.READ), environment, application, file);
-        return reads.one(FileSettings.key(environment, application, file), ReadLevel.LINEARIZABLE)
+        return reads.one(FileSettings.key(environment, application, file), level)
                 .thenApply(found ->
                         found.map(each -> FileSettings.decode(each.value())).orElse(FileSettings.NONE));
     }
@@ -71,18 +76,6 @@ public final class SettingsService {
         caller.require(Permission.KNOWN);
         KeyRange range = KeyRange.prefix(FileSettings.key(file.environment(), file.application(), file.file()));
         return readSettings(caller, file.environment(), file.application(), range, level);
-    }
-
-    /** Fails with {@code TOO_LARGE} if one request cannot hold the file settings of all these applications. */
-    public CompletableFuture<Void> requireReadableSize(
-            Principal caller, String environment, List<String> applications) {
-        caller.require(Permission.KNOWN);
-        return reads.measure(applications.stream()
-                        .map(each -> FileSettings.all(environment, each))
-                        .toList())
-                .thenAccept(bytes -> {
-                    if (bytes > ListLimit.readableBytes()) throw ListLimit.tooLarge(FileSettings.all(environment));
-                });
     }
 
     private CompletableFuture<Map<String, FileSettings>> readSettings(

@@ -14,6 +14,7 @@ import dev.attune.store.Command;
 import dev.attune.store.CommandCheck;
 import dev.attune.store.CommandResult;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -131,7 +132,9 @@ final class RecordedWrites {
     }
 
     private static String shown(Bytes key) {
-        String text = key.toUtf8().replaceAll("\\p{Cntrl}", "?");
+        // The size of the key is not yet checked. A character takes at most four bytes.
+        Bytes start = Bytes.wrap(Arrays.copyOf(key.unsafeArray(), Math.min(key.size(), 4 * (KEY_SHOWN_MAX + 1))));
+        String text = start.toUtf8().replaceAll("\\p{Cntrl}", "?");
         return text.length() <= KEY_SHOWN_MAX ? text : text.substring(0, KEY_SHOWN_MAX) + "…";
     }
 }

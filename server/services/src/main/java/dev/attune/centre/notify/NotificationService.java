@@ -32,6 +32,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -40,6 +41,9 @@ import java.util.stream.Stream;
  * method returns a stored URL or key. Thread-safe; never blocks.
  */
 public final class NotificationService {
+    private static final int CONCURRENT_TESTS_MAX = 32;
+
+    private final Semaphore tests = new Semaphore(CONCURRENT_TESTS_MAX);
     private final KeyspaceClient keys;
     private final Secrets secrets;
     private final NotificationSender sender;
@@ -156,7 +160,7 @@ public final class NotificationService {
                         audit.record(caller.name(), "notify.remove", environment + "/" + name, "")));
     }
 
-    /** Sends one test message from this node, without a retry, and returns the result. */
+    /** Sends one test message from this node, without a retry, and returns the result. Fails with {@code OVERLOADED} during too many tests. */
     public CompletableFuture<DeliveryResponse> sendTest(Principal caller, String environment, String name) {
         requireAdministrator(caller, environment);
         String target = environment + "/" + name;
@@ -166,19 +170,23 @@ public final class NotificationService {
                 environment,
                 Instant.ofEpochMilli(audit.millis()),
                 caller.name() + " is testing the channel " + target);
-        return readChannel(environment, name)
+        if (!tests.tryAcquire())
+            throw new AttuneException(
+                    ErrorCode.OVERLOADED,
+                    "This node is busy with test messages (limit: " + CONCURRENT_TESTS_MAX + " at a time).");
+        return CompletableFuture.completedFuture(name)
+                .thenCompose(channel -> readChannel(environment, channel))
                 .thenCompose(stored ->
                         readDestinations().thenCompose(permitted -> sender.sendOnce(decode(stored), test, permitted)))
                 .thenCompose(result -> log.add(result, audit.record(caller.name(), "notify.test", target, ""))
-                        .thenApply(done -> describe(result)));
+                        .thenApply(done -> describe(result)))
+                .whenComplete((done, failure) -> tests.release());
     }
 
     /** Returns the delivery log of an environment, after its first pending deliveries. */
     public CompletableFuture<List<DeliveryResponse>> listDeliveries(Principal caller, String environment) {
         requireAdministrator(caller, environment);
-        return log.list(environment)
-                .thenApply(
-                        all -> all.stream().map(NotificationService::describe).toList());
+        return log.list(environment, NotificationService::describe);
     }
 
     private static void requireAdministrator(Principal caller, String environment) {

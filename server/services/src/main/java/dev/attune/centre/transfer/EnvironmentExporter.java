@@ -8,21 +8,19 @@ import dev.attune.centre.files.SettingsJson;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.release.GrayRule;
-import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -37,6 +35,12 @@ public final class EnvironmentExporter {
 
     /** As many as an import takes. */
     private static final int FILES_MAX = 10_000;
+
+    // The chunks on their way to the client, and one release in its stored and its decoded form.
+    private static final long BASE_BYTES = 6 << 20;
+    // The objects for one file in the list and in the zip's directory, without the names.
+    private static final long FILE_BYTES = 512;
+    private static final long RULE_BYTES = 96;
 
     private final FileService files;
     private final SettingsService settings;
@@ -54,81 +58,115 @@ public final class EnvironmentExporter {
      */
     public record Wish(String environment, Optional<String> application, boolean whole) {}
 
-    /** The zip of what the caller may read. Fails with {@code TOO_LARGE}. */
-    public CompletableFuture<Reply> of(Principal caller, Wish wish) {
-        Map<Coordinate, Pointer> all = new LinkedHashMap<>();
+    /** The part of a file's pointer that a download retains. */
+    private record ExportedFile(Coordinate file, long release, List<String> rules) {
+        long estimateBytes() {
+            return FILE_BYTES
+                    + 2L * file.toString().length()
+                    + rules.stream()
+                            .mapToLong(rule -> RULE_BYTES + rule.length())
+                            .sum();
+        }
+    }
+
+    /**
+     * Returns the zip of what the caller may read. Fails with {@code TOO_LARGE} or {@code OVERLOADED}.
+     *
+     * @param memory grows to the size that the download needs
+     */
+    public CompletableFuture<Reply> of(Principal caller, Wish wish, Reservation memory) {
+        memory.require(BASE_BYTES);
+        List<ExportedFile> all = new ArrayList<>();
         return new FileWalker(files, caller)
                 .run(Optional.of(wish.environment), wish.application, each -> {
-                    all.put(each.file(), each.pointer());
+                    List<String> rules = wish.whole
+                            ? each.pointer().gray().stream().map(GrayRule::name).toList()
+                            : List.of();
+                    ExportedFile file =
+                            new ExportedFile(each.file(), each.pointer().stable(), rules);
+                    all.add(file);
                     return CompletableFuture.completedFuture(all.size() <= FILES_MAX);
                 })
-                .thenCompose(whole -> {
+                .thenApply(whole -> {
                     if (!whole)
                         throw new AttuneException(
                                 ErrorCode.TOO_LARGE,
                                 "files: more than " + FILES_MAX
                                         + " in one export (expected: one application at a time, by 'app')");
-                    if (!wish.whole) return CompletableFuture.<Void>completedFuture(null);
-                    // Once the download has begun, a failure can only close the connection.
-                    return settings.requireReadableSize(
-                            caller,
-                            wish.environment,
-                            all.keySet().stream()
-                                    .map(Coordinate::application)
-                                    .distinct()
-                                    .toList());
-                })
-                .thenApply(fits -> Reply.download("application/zip", out -> write(caller, wish, all, out))
-                        .header("Attune-Files", Integer.toString(all.size())));
+                    // Until here, the list was counted with the reads of the request.
+                    memory.require(BASE_BYTES
+                            + all.stream()
+                                    .mapToLong(ExportedFile::estimateBytes)
+                                    .sum());
+                    return Reply.download("application/zip", out -> write(caller, wish, all, out))
+                            .header("Attune-Files", Integer.toString(all.size()));
+                });
     }
 
-    /** On its own thread, which may wait; holds one text at a time. */
-    private void write(Principal caller, Wish wish, Map<Coordinate, Pointer> all, OutputStream out) throws IOException {
+    /** Runs on the download's thread, which may block. Holds the content or the settings of one file at a time. */
+    private void write(Principal caller, Wish wish, List<ExportedFile> all, OutputStream out) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(out)) {
-            if (wish.whole)
-                write(zip, SETTINGS, Json.write(describe(caller, wish, all)).unsafeArray());
-            for (Map.Entry<Coordinate, Pointer> each : all.entrySet()) {
-                Coordinate file = each.getKey();
-                byte[] text = files.read(caller, file, each.getValue().stable(), ReadLevel.STALE)
+            if (wish.whole) {
+                startEntry(zip, SETTINGS);
+                Json.write(describe(caller, wish, all), zip);
+            }
+            for (ExportedFile each : all) {
+                Coordinate file = each.file;
+                byte[] text = files.read(caller, file, each.release, ReadLevel.STALE)
                         .join()
                         .release()
                         .text()
                         .unsafeArray();
-                write(zip, file.application() + "/" + file.cluster() + "/" + file.file(), text);
+                startEntry(zip, file.application() + "/" + file.cluster() + "/" + file.file());
+                zip.write(text);
             }
         }
     }
 
-    private static void write(ZipOutputStream zip, String name, byte[] content) throws IOException {
+    private static void startEntry(ZipOutputStream zip, String name) throws IOException {
         ZipEntry entry = new ZipEntry(name);
         entry.setTime(0);
         zip.putNextEntry(entry);
-        zip.write(content);
-        zip.closeEntry();
     }
 
-    private ExportManifest describe(Principal caller, Wish wish, Map<Coordinate, Pointer> all) {
+    /** Returns a manifest that reads the settings of each file while it is being written. */
+    private ExportManifest describe(Principal caller, Wish wish, List<ExportedFile> all) {
         // One application is a part of an environment, whose rules do not come with it.
         var rules = wish.application.isEmpty()
                 ? SettingsJson.toResponse(
                         settings.environment(caller, wish.environment).join())
                 : null;
-        List<ExportManifest.Entry> described = new ArrayList<>();
+        // The overlays of a file share its settings.
+        List<Coordinate> withSettings = all.stream()
+                .map(each -> new Coordinate(
+                        wish.environment, each.file.application(), Coordinate.DEFAULT_CLUSTER, each.file.file()))
+                .distinct()
+                .filter(file -> !readSettings(caller, file).equals(FileSettings.NONE))
+                .toList();
+        List<ExportManifest.Entry> described = new AbstractList<>() {
+            @Override
+            public ExportManifest.Entry get(int index) {
+                Coordinate file = withSettings.get(index);
+                return new ExportManifest.Entry(
+                        file.application(), file.file(), SettingsJson.toResponse(readSettings(caller, file)));
+            }
+
+            @Override
+            public int size() {
+                return withSettings.size();
+            }
+        };
         List<ExportManifest.OmittedRule> gray = new ArrayList<>();
-        Map<String, Map<String, FileSettings>> known = new TreeMap<>();
-        for (Map.Entry<Coordinate, Pointer> each : all.entrySet()) {
-            Coordinate file = each.getKey();
-            FileSettings own = known.computeIfAbsent(
-                            file.application(),
-                            name -> new LinkedHashMap<>(
-                                    settings.files(caller, wish.environment, name, ReadLevel.LINEARIZABLE)
-                                            .join()))
-                    .remove(file.file());
-            if (own != null && !own.equals(FileSettings.NONE))
-                described.add(new ExportManifest.Entry(file.application(), file.file(), SettingsJson.toResponse(own)));
-            for (GrayRule rule : each.getValue().gray())
-                gray.add(new ExportManifest.OmittedRule(file.application(), file.cluster(), file.file(), rule.name()));
-        }
+        for (ExportedFile each : all)
+            for (String rule : each.rules)
+                gray.add(new ExportManifest.OmittedRule(
+                        each.file.application(), each.file.cluster(), each.file.file(), rule));
         return new ExportManifest(1, wish.environment, rules, described, gray);
+    }
+
+    /** Reads this node's state, which is at least as recent as the linearizable list of files. */
+    private FileSettings readSettings(Principal caller, Coordinate file) {
+        return settings.file(caller, file.environment(), file.application(), file.file(), ReadLevel.STALE)
+                .join();
     }
 }

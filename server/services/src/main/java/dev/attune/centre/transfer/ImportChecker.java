@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImportChecker {
     private static final int FILES_MAX = 100;
+    // Each comparison holds a current release, however small the request is.
+    private static final int CONCURRENT_FILES = 4;
 
     private final FileService files;
     private final SettingsService settings;
@@ -100,8 +102,11 @@ public final class ImportChecker {
         for (Seen each : seen) {
             CompletableFuture<Map<String, FileSettings>> known = said.computeIfAbsent(
                     each.file.application(), name -> settings.files(caller, environment, name, ReadLevel.LINEARIZABLE));
-            answers.add(known.thenCompose(
-                    about -> compare(caller, each, about.getOrDefault(each.file.file(), FileSettings.NONE))));
+            CompletableFuture<?> earlier =
+                    answers.size() < CONCURRENT_FILES ? known : answers.get(answers.size() - CONCURRENT_FILES);
+            answers.add(earlier.thenCompose(done -> known)
+                    .thenCompose(
+                            about -> compare(caller, each, about.getOrDefault(each.file.file(), FileSettings.NONE))));
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(done -> new ImportCheckResponse(

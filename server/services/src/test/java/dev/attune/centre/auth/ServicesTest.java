@@ -363,10 +363,7 @@ final class ServicesTest {
                 "SettingsService.watchName/4",
                 Permission.KNOWN,
                 by -> settings.watchName(by, "prod", "unused", (file, changed, revision) -> {}));
-        matrix.row(
-                "SettingsService.requireReadableSize/3",
-                Permission.KNOWN,
-                by -> settings.requireReadableSize(by, "prod", List.of()));
+        matrix.row("SettingsService.file/5", Set.of(Verb.READ), by -> settings.file(by, "prod", "orders", "a", NOW));
         matrix.row("SettingsService.files/4", Permission.KNOWN, by -> settings.files(by, "prod", "orders", NOW));
         matrix.row(
                 "SettingsService.put/5",
@@ -402,7 +399,11 @@ final class ServicesTest {
         EnvironmentExporter.Wish exported = new EnvironmentExporter.Wish("prod", Optional.empty(), false);
         ImportCheckRequest body = new ImportCheckRequest(null, List.of());
         matrix.row("BulkFileService.search/2", Permission.KNOWN, by -> estate.search(by, sought));
-        matrix.row("BulkFileService.export/2", Set.of(Verb.READ), by -> estate.export(by, exported));
+        matrix.row(
+                "BulkFileService.export/3",
+                Set.of(Verb.READ),
+                by -> estate.export(
+                        by, exported, MemoryBudget.ofHeap().responses().reservation()));
         matrix.row("BulkFileService.checkImport/3", Set.of(Verb.EDIT), by -> estate.checkImport(by, "prod", body));
         matrix.row("BulkFileService.purge/4", Set.of(Verb.ADMIN), by -> estate.purge(by, FILE, 1, ""));
         matrix.row("BulkFileService.retain/2", Set.of(Verb.ADMIN), by -> estate.retain(by, "prod"));

@@ -13,6 +13,7 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.StoreKeyspace;
 import dev.attune.centre.notify.delivery.DeliveryDispatcher;
 import dev.attune.centre.notify.delivery.DeliveryLog;
+import dev.attune.centre.notify.delivery.NotificationDelivery;
 import dev.attune.centre.notify.delivery.NotificationKeys;
 import dev.attune.centre.notify.delivery.NotificationLoop;
 import dev.attune.centre.notify.delivery.NotificationLoop.Dependencies;
@@ -23,8 +24,10 @@ import dev.attune.centre.notify.event.TuningAlert;
 import dev.attune.centre.secrets.SecretKeys;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.record.Records;
 import dev.attune.harness.rest.RecordingReceiver;
 import dev.attune.http.Json;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
@@ -72,6 +75,8 @@ final class NotificationDeliveryTest {
     private final Clock clock =
             ((java.time.InstantSource) () -> Instant.ofEpochMilli(millis.get())).withZone(ZoneOffset.UTC);
     private final AtomicInteger term = new AtomicInteger();
+    private final AtomicLong budgetBytes = new AtomicLong(64 << 20);
+    private final MemoryBudget memory = new MemoryBudget(budgetBytes::get);
     private final Secrets secrets;
     private final NotificationService service;
     private NotificationLoop leader;
@@ -101,7 +106,7 @@ final class NotificationDeliveryTest {
 
     private NotificationLoop elect() {
         int own = term.incrementAndGet();
-        Dependencies node = new Dependencies(store, ForkJoinPool.commonPool(), () -> term.get() == own, clock);
+        Dependencies node = new Dependencies(store, ForkJoinPool.commonPool(), () -> term.get() == own, clock, memory);
         return new NotificationLoop(node, sender(Duration.ofHours(1)), new NotificationMetrics());
     }
 
@@ -283,6 +288,84 @@ final class NotificationDeliveryTest {
         assertThat(other.bodies().get(1)).contains("\"rollout\":7", "\"outcome\":\"ROLLED_BACK\"");
     }
 
+    private void endRollout(int number, int files) {
+        String name = "n".repeat(120);
+        List<FileMove> moves = IntStream.range(0, files)
+                .mapToObj(i -> new FileMove(new Coordinate("prod", name, name, name + i), 1L << 50, 1L << 51))
+                .toList();
+        RolloutPlan plan =
+                new RolloutPlan(moves, new Strategy.Immediate(1, 1), "ada", "", other.origin() + "/" + number, 1);
+        RolloutRecord ended =
+                RolloutRecord.created(number, plan, Phase.PENDING, 1).movedTo(Phase.ROLLED_BACK, "", 2);
+        write(Operation.Put.of(RolloutKeys.record("prod", number), RolloutRecordCodec.encode(ended)));
+    }
+
+    @Test
+    void stalledWebhooks_waitForMemoryAndDelayNoChannel() {
+        other.respond(RecordingReceiver.STALL, "");
+        for (int i = 1; i <= 5; i++) endRollout(i, 300);
+        runUntil(1, () -> receiver.bodies().size() == 5 && !other.bodies().isEmpty());
+        alert("end");
+        runUntil(1, () -> messages(receiver).contains("end"));
+
+        assertThat(other.bodies().size()).isOne();
+        assertThat(memory.responses().used())
+                .isGreaterThan(4L * other.bodies().get(0).length());
+    }
+
+    @Test
+    void withMemoryForOneAttempt_aStalledRetryDelaysNoOtherChannel() {
+        budgetBytes.set(1 << 20);
+        receiver.respond(503, "");
+        alert("one");
+        runUntil(0, () -> logHas("pending", "HTTP 503"));
+        receiver.respond(RecordingReceiver.STALL, "");
+        runUntil(100, () -> receiver.bodies().size() == 2);
+        for (int i = 0; i < 3; i++) addChannel("other" + i, other);
+        for (int i = 0; i < 3; i++) alert("n" + i);
+
+        runUntil(1, () -> other.bodies().size() == 9);
+    }
+
+    @Test
+    void webhookAboveTheSizeOfAWrite_isLoggedAsFailedAndBlocksNothing() {
+        endRollout(1, 10_000);
+        alert("end");
+
+        runUntil(1, () -> messages(receiver).contains("end") && logHas("failed", "too large"));
+    }
+
+    @Test
+    void bufferedEvents_areCountedAndLimited() {
+        budgetBytes.set(1 << 20);
+        runUntil(1, () -> store.watchCount() == 1);
+        for (int i = 0; i < 50; i++) alert(i + "x".repeat(900));
+
+        await().until(() -> memory.reads().used() > 0 && memory.reads().used() < 20_000);
+        runUntil(1, () -> receiver.bodies().size() == 50 && memory.reads().used() == 0);
+    }
+
+    @Test
+    void listOfPendingDeliveries_isLimited() {
+        Notification event = Notification.of("1", "release", "prod", clock.instant(), "");
+        Bytes stored = Records.write(
+                new NotificationDelivery(event, "", null, "", NotificationDelivery.State.PENDING, 0, 0, ""));
+        for (int i = 0; i < 1010; i++)
+            write(Operation.Put.of(SystemKeys.of("notify/queue/prod/~" + i / 10 + "/" + i), stored));
+
+        assertThat(log().size()).isEqualTo(1000);
+    }
+
+    @Test
+    void concurrentTests_areLimited() {
+        assertThat(service.sendTest(ADMIN, "prod", "hook").join().error()).isEmpty();
+        receiver.respond(RecordingReceiver.STALL, "");
+        for (int i = 0; i < 32; i++)
+            assertThat(service.sendTest(ADMIN, "prod", "hook")).isNotDone();
+
+        assertThatThrownBy(() -> service.sendTest(ADMIN, "prod", "hook")).hasMessageContaining("32 at a time");
+    }
+
     private void reject(String id) {
         InstanceSpec spec = InstanceSpec.of(id, "prod", "orders");
         Map<String, InstanceRecord.State> states =
@@ -361,7 +444,7 @@ final class NotificationDeliveryTest {
     @Tag("full")
     void queueAndLog_areBounded() {
         receiver.respond(503, "");
-        int last = DeliveryDispatcher.PENDING_MAX + 4;
+        int last = DeliveryDispatcher.PENDING_MAX * 2 + 4;
         for (int i = 0; i <= last; i++) alert("n" + i);
         runUntil(
                 100,
@@ -376,7 +459,7 @@ final class NotificationDeliveryTest {
                 .join()
                 .isEmpty());
 
-        assertThat(messages(receiver)).contains("n5", "n" + last);
+        assertThat(messages(receiver)).contains("n1005", "n" + last);
         assertThat(log()).hasSize(DeliveryLog.ENTRIES_MAX);
     }
 

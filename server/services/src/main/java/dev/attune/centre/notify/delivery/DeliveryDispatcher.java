@@ -2,6 +2,7 @@ package dev.attune.centre.notify.delivery;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.notify.channel.Channel;
@@ -10,11 +11,14 @@ import dev.attune.centre.notify.channel.DestinationList;
 import dev.attune.centre.notify.event.Notification;
 import dev.attune.config.record.Records;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.OperationResult;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +45,12 @@ public final class DeliveryDispatcher {
     // Keeps a node that cannot store results, for example on a full disk, from sending one message several times per
     // second.
     private static final long STORE_FAILURE_PAUSE_MILLIS = 30_000;
+    // An attempt holds the stored record, its decoded form, the request body and the HTTP client's copy.
+    private static final int ATTEMPT_WEIGHT = 5;
+    private static final int CONNECTION_BYTES = 64 << 10;
+    private static final long QUEUE_BYTES = 1536;
 
+    private final Keyspace keyspace;
     private final KeyspaceClient keys;
     private final NotificationSender sender;
     private final DeliveryLog log;
@@ -49,41 +58,57 @@ public final class DeliveryDispatcher {
     private final Clock clock;
     private final BooleanSupplier leading;
     private final Executor workers;
-    // The time until which each queue is left alone; Long.MAX_VALUE while an attempt is in progress.
+    // The time until which each queue is left alone; Long.MAX_VALUE while an attempt is waiting or in progress.
     private final Map<KeyRange, Long> busyUntil = new ConcurrentHashMap<>();
+    private final Reservation queueMemory;
+    private final MemoryShare responses;
+    private final Map<AttemptKind, AttemptLimiter> limiters = new ConcurrentHashMap<>();
+
+    /** Each kind has its own limit, so that neither failing receivers nor rollout webhooks delay a working channel. */
+    private record AttemptKind(boolean webhook, boolean retry) {}
 
     DeliveryDispatcher(NotificationLoop.Dependencies node, NotificationSender sender, NotificationMetrics metrics) {
-        this.keys = new KeyspaceClient(node.keyspace());
+        this.keyspace = node.keyspace();
+        this.keys = new KeyspaceClient(keyspace);
         this.sender = sender;
         this.log = new DeliveryLog(keys, node.clock());
         this.metrics = metrics;
         this.clock = node.clock();
         this.leading = node.leading();
         this.workers = node.workers();
+        this.queueMemory = node.memory().settings().reservation();
+        this.responses = node.memory().responses();
     }
 
-    /** Starts an attempt for each queue that is due. Completes without waiting for the receivers. */
+    /** Schedules an attempt for each queue that is due. Completes without waiting for the receivers. */
     CompletableFuture<Void> dispatch() {
+        expirePauses();
+        return QueueScan.visitHeads(
+                keys, Operation.Range.of(NotificationKeys.QUEUES).withLimit(1), head -> {
+                    KeyRange queue = NotificationKeys.queueOf(head.key());
+                    if (busyUntil.putIfAbsent(queue, Long.MAX_VALUE) == null) {
+                        queueMemory.resize(busyUntil.size() * QUEUE_BYTES);
+                        drain(queue);
+                    }
+                    return completedFuture(true);
+                });
+    }
+
+    /** Removes the pauses that have ended, and releases their memory. */
+    void expirePauses() {
         long now = clock.millis();
         busyUntil.forEach((queue, until) -> {
             if (until <= now) busyUntil.remove(queue, until);
         });
-        Operation.Range heads = Operation.Range.of(NotificationKeys.QUEUES)
-                .withView(Operation.View.KEYS_ONLY)
-                .withLimit(1);
-        return QueueScan.readHeads(keys, heads)
-                .thenAccept(found -> found.forEach(head -> {
-                    KeyRange queue = NotificationKeys.queueOf(head.key());
-                    if (busyUntil.putIfAbsent(queue, Long.MAX_VALUE) == null) drain(queue);
-                }));
+        queueMemory.resize(busyUntil.size() * QUEUE_BYTES);
     }
 
-    /** Sends from one queue until it has to wait. */
+    /** Sends from one queue until it has to pause. Each attempt waits behind those of the other queues. */
     private void drain(KeyRange queue) {
-        keys.found(Operation.Range.of(queue).withLimit(1), ReadLevel.STALE)
-                .thenCompose(found -> found.keyValues().isEmpty() || !leading.getAsBoolean()
+        keys.found(Operation.Range.of(queue).withView(Operation.View.KEYS_ONLY).withLimit(1), ReadLevel.STALE)
+                .thenCompose(found -> found.keyValues().isEmpty()
                         ? completedFuture(1L)
-                        : process(found.keyValues().get(0)))
+                        : schedule(queue, found.keyValues().get(0)))
                 .whenCompleteAsync(
                         (pauseMillis, failure) -> {
                             if (failure != null) {
@@ -97,9 +122,26 @@ public final class DeliveryDispatcher {
                         workers);
     }
 
+    /** Reads and processes a delivery when there is memory for it. */
+    private CompletableFuture<Long> schedule(KeyRange queue, KeyValue head) {
+        // A failed attempt writes the delivery again.
+        AttemptKind kind = new AttemptKind(NotificationKeys.isWebhook(queue), head.version() > 1);
+        AttemptLimiter limiter = limiters.computeIfAbsent(kind, absent -> new AttemptLimiter(responses, workers));
+        return keys.measure(List.of(KeyRange.key(head.key())))
+                .thenCompose(bytes -> limiter.run(CONNECTION_BYTES + bytes * ATTEMPT_WEIGHT, () -> load(head.key())));
+    }
+
+    private CompletableFuture<Long> load(Bytes key) {
+        return keys.one(key, ReadLevel.STALE)
+                .thenCompose(
+                        head -> head.isEmpty() || !leading.getAsBoolean() ? completedFuture(1L) : process(head.get()));
+    }
+
     /** Completes with the pause before the queue is read again. */
     private CompletableFuture<Long> process(KeyValue head) {
         NotificationDelivery delivery = NotificationDelivery.decode(head);
+        if (delivery.state() == NotificationDelivery.State.FAILED)
+            return finish(head, delivery).thenApply(done -> 0L);
         Notification notification = delivery.notification();
         if (Instant.parse(notification.time())
                 .plus(Duration.ofHours(RETRY_HOURS))
@@ -114,8 +156,10 @@ public final class DeliveryDispatcher {
         return keys.keys(settings, ReadLevel.STALE).thenCompose(found -> {
             KeyValue channel = found.get(1);
             boolean repaired = channel != null && channel.modRevision() > head.modRevision();
-            if (delivery.nextAttemptMillis() > clock.millis() && !repaired)
-                return completedFuture(Math.max(1, Math.min(1000, delivery.nextAttemptMillis() - clock.millis())));
+            long waitMillis = delivery.nextAttemptMillis() - clock.millis();
+            // Only a channel can be repaired during the wait.
+            if (waitMillis > 0 && !repaired)
+                return completedFuture(delivery.webhook() == null ? Math.min(1000, waitMillis) : waitMillis);
             return attempt(head, delivery, channel, DestinationList.decode(found.get(0)));
         });
     }
@@ -148,16 +192,19 @@ public final class DeliveryDispatcher {
     }
 
     private CompletableFuture<Void> dropOverflow(KeyRange queue, NotificationDelivery oldest) {
-        return keys.found(Operation.Range.of(queue).withView(Operation.View.KEYS_ONLY), ReadLevel.STALE)
-                .thenCompose(found -> {
-                    int excess = found.keyValues().size() - PENDING_MAX;
-                    if (excess <= 0) return completedFuture(null);
-                    NotificationDelivery dropped = oldest.finish("the queue is full, so its oldest " + excess
-                            + " notifications were dropped: " + oldest.error());
-                    KeyRange range = new KeyRange(
-                            queue.start(), found.keyValues().get(excess).key());
-                    return record(dropped, new Operation.Delete(range, false), excess);
-                });
+        Operation.Range page =
+                Operation.Range.of(queue).withView(Operation.View.KEYS_ONLY).withLimit(PENDING_MAX + 1);
+        return keyspace.read(page, ReadLevel.STALE).thenCompose(result -> {
+            OperationResult.Range found = (OperationResult.Range) KeyspaceClient.present(result);
+            int excess = (int) Math.min(found.count() - PENDING_MAX, PENDING_MAX);
+            if (excess <= 0) return completedFuture(null);
+            NotificationDelivery dropped = oldest.finish(
+                    "the queue is full, so its oldest " + excess + " notifications were dropped: " + oldest.error());
+            KeyRange range =
+                    new KeyRange(queue.start(), found.keyValues().get(excess).key());
+            return record(dropped, new Operation.Delete(range, false), excess)
+                    .thenCompose(done -> excess < PENDING_MAX ? completedFuture(null) : dropOverflow(queue, oldest));
+        });
     }
 
     private CompletableFuture<Void> finish(KeyValue head, NotificationDelivery finished) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The latest finished deliveries of each environment. Thread-safe; never blocks. */
@@ -20,6 +21,7 @@ public final class DeliveryLog {
     public static final int ENTRIES_MAX = 200;
 
     private static final int PENDING_SHOWN = 20;
+    private static final int PENDING_LISTED_MAX = 1000;
 
     private final KeyspaceClient keys;
     private final Clock clock;
@@ -44,18 +46,38 @@ public final class DeliveryLog {
         });
     }
 
-    /** Returns the first pending deliveries of each queue, then the finished deliveries, newest first. */
-    public CompletableFuture<List<NotificationDelivery>> list(String environment) {
+    /**
+     * Returns the first pending deliveries of each queue, then the finished deliveries, newest first.
+     *
+     * @param summarize returns the part of a delivery that is retained, because a pending webhook can have megabytes
+     */
+    public <T> CompletableFuture<List<T>> list(String environment, Function<NotificationDelivery, T> summarize) {
+        Function<KeyValue, T> decode = summarize.compose(NotificationDelivery::decode);
         return keys.found(Operation.Range.of(NotificationKeys.log(environment)), ReadLevel.LINEARIZABLE)
                 .thenCompose(log -> {
-                    List<KeyValue> finished = new ArrayList<>(log.keyValues());
+                    List<T> finished =
+                            new ArrayList<>(log.keyValues().stream().map(decode).toList());
                     Collections.reverse(finished);
-                    Operation.Range pending = Operation.Range.of(NotificationKeys.queues(environment))
-                            .atRevision(log.revision());
-                    return QueueScan.readHeads(keys, pending.withLimit(PENDING_SHOWN))
-                            .thenApply(heads -> Stream.concat(heads.stream(), finished.stream())
-                                    .map(NotificationDelivery::decode)
+                    return listPending(environment, log.revision(), decode)
+                            .thenApply(pending -> Stream.concat(pending.stream(), finished.stream())
                                     .toList());
                 });
+    }
+
+    private <T> CompletableFuture<List<T>> listPending(
+            String environment, long revision, Function<KeyValue, T> decode) {
+        List<T> pending = new ArrayList<>();
+        Operation.Range heads = Operation.Range.of(NotificationKeys.queues(environment))
+                .atRevision(revision)
+                .withLimit(PENDING_SHOWN);
+        return QueueScan.visitHeads(keys, heads, head -> {
+                    Operation.Range value =
+                            Operation.Range.of(KeyRange.key(head.key())).atRevision(revision);
+                    return keys.found(value, ReadLevel.STALE).thenApply(found -> {
+                        pending.add(decode.apply(found.keyValues().get(0)));
+                        return pending.size() < PENDING_LISTED_MAX;
+                    });
+                })
+                .thenApply(done -> pending);
     }
 }

@@ -28,14 +28,17 @@ import java.util.function.Supplier;
 
 /** Plans the writes that queue the events of some revisions. Used for one batch, by one thread at a time. */
 final class DeliveryPlanner {
-    // The channels of the last event may exceed this. A delivery has at most about 50 KiB, so a transaction fits in one
-    // log entry.
     private static final int WRITES_PER_TRANSACTION = 40;
+    // A larger delivery gets a transaction of its own.
+    private static final int BYTES_PER_TRANSACTION = 512 << 10;
+    // Leaves space in a log entry for the keys and for the error of a failed attempt.
+    private static final int DELIVERY_BYTES_MAX = 4080 << 10;
 
     private final KeyspaceClient keys;
     private final List<Subscription> subscriptions;
     // Events times channels can exceed the heap, so the deliveries of an event are encoded when they are written.
     private final Deque<Supplier<List<Operation.Put>>> deliveries = new ArrayDeque<>();
+    private final Deque<Operation.Put> encoded = new ArrayDeque<>();
     private final Map<Bytes, Long> rejectedReleases = new LinkedHashMap<>();
     private final Set<Bytes> newRejections = new LinkedHashSet<>();
 
@@ -78,16 +81,31 @@ final class DeliveryPlanner {
     }
 
     boolean hasWrites() {
-        return !deliveries.isEmpty() || !newRejections.isEmpty();
+        return hasDeliveries() || !newRejections.isEmpty();
+    }
+
+    /** Returns whether more events are planned than one transaction can take. */
+    boolean hasBacklog() {
+        return deliveries.size() > WRITES_PER_TRANSACTION;
+    }
+
+    private boolean hasDeliveries() {
+        return !encoded.isEmpty() || !deliveries.isEmpty();
     }
 
     /** Removes and returns the next writes. A rejection is marked as announced after its deliveries, so that a crash in between loses nothing. */
     List<Operation> takeWrites() {
         Map<Bytes, Operation> writes = new LinkedHashMap<>();
-        while (writes.size() < WRITES_PER_TRANSACTION && !deliveries.isEmpty())
-            deliveries.remove().get().forEach(put -> writes.put(put.key(), put));
+        long bytes = 0;
+        for (int count = 0; count < WRITES_PER_TRANSACTION && hasDeliveries(); count++) {
+            if (encoded.isEmpty()) encoded.addAll(deliveries.remove().get());
+            bytes += encoded.element().value().size();
+            if (bytes > BYTES_PER_TRANSACTION && count > 0) break;
+            Operation.Put next = encoded.remove();
+            writes.put(next.key(), next);
+        }
         for (Iterator<Bytes> marks = newRejections.iterator();
-                marks.hasNext() && writes.size() < WRITES_PER_TRANSACTION;
+                marks.hasNext() && !hasDeliveries() && writes.size() < WRITES_PER_TRANSACTION;
                 marks.remove()) {
             Bytes key = marks.next();
             writes.put(key, Operation.Put.of(key, Bytes.utf8(String.valueOf(rejectedReleases.get(key)))));
@@ -126,6 +144,11 @@ final class DeliveryPlanner {
     }
 
     private static Operation.Put toWrite(NotificationDelivery delivery, long revision) {
-        return Operation.Put.of(NotificationKeys.pending(delivery, revision), Records.write(delivery));
+        Bytes value = Records.write(delivery);
+        // A refused write would block all later events. The dispatcher logs and counts the failed delivery.
+        if (value.size() > DELIVERY_BYTES_MAX)
+            value = Records.write(delivery.finish("the notification is too large: " + value.size()
+                    + " bytes (expected: <= " + DELIVERY_BYTES_MAX + ")"));
+        return Operation.Put.of(NotificationKeys.pending(delivery, revision), value);
     }
 }

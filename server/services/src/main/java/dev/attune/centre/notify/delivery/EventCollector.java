@@ -7,6 +7,8 @@ import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.notify.event.EventExtractor;
 import dev.attune.centre.notify.event.Occurrence;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
@@ -36,16 +38,18 @@ final class EventCollector {
     private final KeyspaceClient keys;
     private final Clock clock;
     private final Executor workers;
+    private final MemoryBudget memory;
     private @Nullable EventFeed feed;
     // The revision at which the cursor was last written. Another value in the store means that another leader moved it.
     private long cursorRevision;
     private long checkpointMillis;
 
-    EventCollector(Keyspace keyspace, Clock clock, Executor workers) {
-        this.keyspace = keyspace;
+    EventCollector(NotificationLoop.Dependencies node) {
+        this.keyspace = node.keyspace();
         this.keys = new KeyspaceClient(keyspace);
-        this.clock = clock;
-        this.workers = workers;
+        this.clock = node.clock();
+        this.workers = node.workers();
+        this.memory = node.memory();
     }
 
     /** Queues the events since the last call. After a failure, the next call starts again at the stored cursor. */
@@ -57,7 +61,8 @@ final class EventCollector {
                     keyspace,
                     cursor.value().isEmpty()
                             ? cursorRevision
-                            : Long.parseLong(cursor.value().toUtf8()));
+                            : Long.parseLong(cursor.value().toUtf8()),
+                    memory);
         }
         EventFeed.Batch batch = feed.drain();
         WatchMessage.Cancelled cancelled = batch.cancelled();
@@ -67,10 +72,14 @@ final class EventCollector {
                 ? Math.max(batch.position(), cancelled.compactedRevision() - 1)
                 : batch.position();
         if (batch.revisions().isEmpty() && !gap) return checkpoint(position);
+        Reservation held = memory.reads().reservation();
+        held.resize(MemoryBudget.READ_WEIGHT
+                * batch.revisions().stream().mapToLong(WatchEvents::bytes).sum());
         return keys.range(NotificationKeys.CHANNELS, ReadLevel.STALE)
                 .thenComposeAsync(channels -> plan(new DeliveryPlanner(keys, channels), batch, position), workers)
                 .thenCompose(planner -> !planner.hasWrites() && !gap ? checkpoint(position) : write(planner, position))
                 .whenComplete((done, failure) -> {
+                    held.close();
                     if (failure != null) stop();
                 });
     }
@@ -89,9 +98,26 @@ final class EventCollector {
         }
         CompletableFuture<Void> planned = completedFuture(null);
         for (WatchEvents each : batch.revisions())
-            for (Occurrence occurrence : EventExtractor.extract(each.revision(), each.events(), now))
-                planned = planned.thenComposeAsync(done -> planner.add(occurrence, each.revision()), workers);
+            planned = planned.thenComposeAsync(done -> planRevision(planner, each, now), workers);
         return planned.thenApply(done -> planner);
+    }
+
+    private CompletableFuture<Void> planRevision(DeliveryPlanner planner, WatchEvents events, Instant now) {
+        CompletableFuture<Void> planned = completedFuture(null);
+        for (Occurrence occurrence : EventExtractor.extract(events.revision(), events.events(), now))
+            planned = planned.thenComposeAsync(done -> planner.add(occurrence, events.revision()), workers);
+        return planned.thenCompose(done -> writeBacklog(planner));
+    }
+
+    /** Writes early, because notifications can be much larger than their sources. The last writes remain for {@link #write}, which detects a moved cursor. */
+    private CompletableFuture<Void> writeBacklog(DeliveryPlanner planner) {
+        if (!planner.hasBacklog()) return completedFuture(null);
+        return writeIfCursorUnmoved(planner.takeWrites()).thenComposeAsync(done -> writeBacklog(planner), workers);
+    }
+
+    private CompletableFuture<KeyspaceClient.Done> writeIfCursorUnmoved(List<Operation> writes) {
+        List<Compare> unmoved = List.of(Compare.modRevisionIs(NotificationKeys.CURSOR, cursorRevision));
+        return keys.run(new Operation.Txn(unmoved, writes, List.of()));
     }
 
     /** Moves the cursor past revisions without events, so that it stays ahead of compaction. An idle cluster writes nothing. */
@@ -106,8 +132,7 @@ final class EventCollector {
         List<Operation> part = planner.takeWrites();
         boolean last = !planner.hasWrites();
         if (last) part.add(Operation.Put.of(NotificationKeys.CURSOR, Bytes.utf8(Long.toString(position))));
-        List<Compare> unmoved = List.of(Compare.modRevisionIs(NotificationKeys.CURSOR, cursorRevision));
-        return keys.run(new Operation.Txn(unmoved, part, List.of())).thenCompose(done -> {
+        return writeIfCursorUnmoved(part).thenCompose(done -> {
             if (!done.succeeded()) {
                 stop();
                 return completedFuture(null);

@@ -66,7 +66,8 @@ public record NotificationDelivery(
     String queueName() {
         return webhook == null
                 ? channel
-                : "~" + Digests.sha256(Bytes.utf8(webhook.url())).substring(0, 16);
+                : NotificationKeys.WEBHOOK_PREFIX
+                        + Digests.sha256(Bytes.utf8(webhook.url())).substring(0, 16);
     }
 
     /** Returns the delivery after one more attempt, which was made to {@code origin}. */

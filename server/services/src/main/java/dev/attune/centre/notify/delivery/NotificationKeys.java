@@ -31,6 +31,9 @@ public final class NotificationKeys {
 
     static final KeyRange QUEUES = prefix("queue/");
 
+    /** The start of the name of a rollout webhook's queue. No other name contains it. */
+    static final String WEBHOOK_PREFIX = "~";
+
     private NotificationKeys() {}
 
     /**
@@ -65,6 +68,10 @@ public final class NotificationKeys {
     static KeyRange queueOf(Bytes key) {
         String[] path = key.toUtf8().split("/", -1);
         return queue(path[2], path[3]);
+    }
+
+    static boolean isWebhook(KeyRange queue) {
+        return queue.start().toUtf8().contains(WEBHOOK_PREFIX);
     }
 
     static Bytes pending(NotificationDelivery delivery, long revision) {

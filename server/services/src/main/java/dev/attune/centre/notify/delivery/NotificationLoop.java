@@ -6,6 +6,7 @@ import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.MemoryBudget;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -33,12 +34,13 @@ public final class NotificationLoop {
      *
      * @param workers decodes records
      */
-    public record Dependencies(Keyspace keyspace, Executor workers, BooleanSupplier leading, Clock clock) {}
+    public record Dependencies(
+            Keyspace keyspace, Executor workers, BooleanSupplier leading, Clock clock, MemoryBudget memory) {}
 
     public NotificationLoop(Dependencies node, NotificationSender sender, NotificationMetrics metrics) {
         this.keys = new KeyspaceClient(node.keyspace());
         this.leading = node.leading();
-        this.collector = new EventCollector(node.keyspace(), node.clock(), node.workers());
+        this.collector = new EventCollector(node);
         this.dispatcher = new DeliveryDispatcher(node, sender, metrics);
     }
 
@@ -57,6 +59,7 @@ public final class NotificationLoop {
     private CompletableFuture<Void> iterate() {
         if (!leading.getAsBoolean()) {
             collector.stop();
+            dispatcher.expirePauses();
             return completedFuture(null);
         }
         return keys.one(NotificationKeys.CURSOR, ReadLevel.STALE)

@@ -151,7 +151,7 @@ public final class NotificationSender {
     private static HttpRequest toHttp(OutgoingRequest request) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(request.url())
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(request.body().toArray()));
+                .POST(HttpRequest.BodyPublishers.ofByteArray(request.body().unsafeArray()));
         request.headers().forEach(builder::header);
         String credentials = request.url().getUserInfo();
         if (credentials != null)

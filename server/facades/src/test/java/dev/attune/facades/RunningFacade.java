@@ -33,6 +33,8 @@ import dev.attune.http.HttpOptions;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.RouteTable;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -100,7 +102,7 @@ public final class RunningFacade implements AutoCloseable {
         Services services = new Services(
                 authorizer,
                 new AccessKeys(new KeyspaceClient(keyspace), secrets, new TokenService(keyspace, clock)),
-                new KeyService(keyspace, new OneLease(), audit),
+                new KeyService(keyspace, new OneLease(), audit, streams.memory()),
                 files,
                 new ChangeService(new KeyspaceClient(keyspace), writes, rollouts.service(), audit, clock),
                 fileSettings,
@@ -118,6 +120,15 @@ public final class RunningFacade implements AutoCloseable {
                             .join());
         }
         client = RestClient.ofPort(port(0)).withHttp2();
+    }
+
+    /** Fills a share, including its reserve for small amounts, and returns the action that frees it. */
+    public static Runnable fill(MemoryShare share) {
+        List<Reservation> held = new ArrayList<>();
+        for (long bytes = 0; bytes <= share.idleLimit(); bytes += MemoryShare.SMALL_BYTES)
+            held.add(share.reservation());
+        held.forEach(each -> each.resize(MemoryShare.SMALL_BYTES));
+        return () -> held.forEach(Reservation::close);
     }
 
     /** Sets whether the node reaches a majority, and so knows a leader. */

@@ -2,6 +2,7 @@ package dev.attune.http;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -16,6 +17,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import dev.attune.api.problem.FieldErrors;
+import dev.attune.http.memory.HeapSizes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -126,6 +128,17 @@ public final class Json {
     /** Reads a tree; fails with {@code INVALID_ARGUMENT}. */
     public static JsonNode tree(Bytes json) {
         return read(json, JsonNode.class);
+    }
+
+    /** Estimates the nodes that {@link #tree} allocates, without their characters. Invalid JSON counts up to its first error. */
+    public static long estimateTreeBytes(Bytes json) {
+        long bytes = 0;
+        try (JsonParser parser = MAPPER.createParser(json.unsafeArray())) {
+            while (parser.nextToken() != null) bytes += HeapSizes.estimate(parser.currentToken());
+            return bytes;
+        } catch (IOException e) {
+            return bytes;
+        }
     }
 
     /** Returns the value as compact UTF-8, in slices that are encoded on demand. */

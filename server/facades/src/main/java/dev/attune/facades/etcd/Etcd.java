@@ -18,6 +18,7 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.grpc.GrpcEndpoint;
 import dev.attune.http.grpc.GrpcMethod;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import io.vertx.core.http.HttpServerRequest;
@@ -59,7 +60,8 @@ public final class Etcd implements ForeignProtocol {
         calls.addAll(new ClusterCalls(keys, services.authorizer(), nodes, ready).all());
         LockCalls locks = new LockCalls(keys);
         calls.addAll(locks.all());
-        List<EtcdStream> streams = new ArrayList<>(locks.streams());
+        MemoryShare requests = services.streams().memory().requests();
+        List<EtcdStream> streams = new ArrayList<>(locks.streams(requests));
         streams.add(leases.keepAliveStream());
         streams.add(new EtcdStream(
                 "Watch/Watch",
@@ -67,7 +69,8 @@ public final class Etcd implements ForeignProtocol {
                 Permission.KNOWN,
                 WatchRequest.getDefaultInstance(),
                 EtcdStream.Kind.ENDLESS,
-                call -> LeaderGuard.guardIfRequested(services.host(), call, new EtcdWatchStream(call, keys))));
+                call -> LeaderGuard.guardIfRequested(
+                        services.host(), call, new EtcdWatchStream(call, keys, requests))));
         List<GrpcMethod> methods = new ArrayList<>();
         for (EtcdCall<?, ?> each : calls) methods.add(each.overGrpc());
         for (EtcdStream each : streams) methods.add(each.overGrpc());

@@ -8,8 +8,10 @@ import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.facades.etcd.wire.WatchCreateRequest;
 import dev.attune.facades.etcd.wire.WatchRequest;
 import dev.attune.facades.etcd.wire.WatchResponse;
+import dev.attune.http.Problems;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
@@ -19,8 +21,7 @@ import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 
 /** The watches of one call. Requests come on the connection's loop, messages of the hub on any thread. */
@@ -30,18 +31,23 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
 
     private static final int WATCHES_MAX = 1_000;
     private static final int FRAGMENT_BYTES = 1 << 20;
+    private static final int PENDING_BYTES = 512;
+    private static final long REQUEST_COPIES = 3;
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[] {0});
 
     private final ServerCall call;
     private final KeyService keys;
-    private final Map<Long, Feed> feeds = new ConcurrentHashMap<>();
+    private final MemoryShare requests;
+    // Unlike hash tables, skip lists shrink when watches are cancelled.
+    private final Map<Long, Feed> feeds = new ConcurrentSkipListMap<>();
     // Those that have yet to say how far they are, before a progress request is answered.
-    private final Set<Feed> asked = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Feed> asked = new ConcurrentSkipListMap<>();
     private long nextId;
 
-    EtcdWatchStream(ServerCall call, KeyService keys) {
+    EtcdWatchStream(ServerCall call, KeyService keys, MemoryShare requests) {
         this.call = call;
         this.keys = keys;
+        this.requests = requests;
         call.onRoom(() -> feeds.values().forEach(Feed::resumeIfRefused));
     }
 
@@ -78,15 +84,27 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
         // The present revision is told first, and the watch begins behind it.
         Operation.Range look = Operation.Range.of(range).withLimit(1).withView(Operation.View.COUNT_ONLY);
         try {
-            keys.read(call.principal(), look, ReadLevel.STALE).whenComplete((now, failure) -> {
-                if (failure == null) open(feed, wanted, range, now.revision());
-                else call.fail(failure);
-            });
+            requests.during(
+                            PENDING_BYTES + REQUEST_COPIES * wanted.getSerializedSize(),
+                            () -> keys.read(call.principal(), look, ReadLevel.STALE))
+                    .thenAccept(now -> open(feed, wanted, range, now.revision()))
+                    .whenComplete((opened, failure) -> {
+                        if (failure != null && !refuseAlone(feed, failure)) call.fail(failure);
+                    });
         } catch (AttuneException e) {
-            feeds.remove(chosen);
-            if (e.code() != ErrorCode.PERMISSION_DENIED) throw e;
-            refuse(chosen, "etcdserver: permission denied");
+            if (!refuseAlone(feed, e)) throw e;
         }
+    }
+
+    /** Refuses a watch that could not be opened. Returns false if the failure must end the whole stream instead. */
+    private boolean refuseAlone(Feed feed, Throwable failure) {
+        forget(feed);
+        ErrorCode code = Problems.unwrap(failure) instanceof AttuneException known ? known.code() : ErrorCode.INTERNAL;
+        if (code != ErrorCode.PERMISSION_DENIED && code != ErrorCode.OVERLOADED) return false;
+        refuse(
+                feed.id,
+                code == ErrorCode.OVERLOADED ? "etcdserver: too many requests" : "etcdserver: permission denied");
+        return true;
     }
 
     private void open(Feed feed, WatchCreateRequest wanted, KeyRange range, long revision) {
@@ -133,18 +151,18 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
 
     private void forget(Feed feed) {
         feeds.remove(feed.id, feed);
-        asked.remove(feed);
+        asked.remove(feed.id, feed);
     }
 
     private void progress() {
         if (feeds.isEmpty()) keys.revision(call.principal()).thenAccept(revision -> mark(EVERY_WATCH, revision));
-        asked.addAll(feeds.values());
+        asked.putAll(feeds);
         feeds.values().forEach(Feed::requestProgress);
     }
 
     /** Responds to a progress request when all watches have reported, with a revision that each of them has reached. */
     private void reached(Feed feed, long revision) {
-        if (asked.remove(feed) && asked.isEmpty())
+        if (asked.remove(feed.id, feed) && asked.isEmpty())
             mark(
                     EVERY_WATCH,
                     feeds.values().stream().mapToLong(each -> each.delivered).reduce(revision, Math::min));

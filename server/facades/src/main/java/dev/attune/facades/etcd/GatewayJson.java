@@ -1,5 +1,8 @@
 package dev.attune.facades.etcd;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,9 +26,15 @@ import java.util.Set;
 /** The paths and the JSON of etcd's gateway, in which 64-bit numbers are strings and bytes are Base64. */
 final class GatewayJson {
     private static final int MESSAGES_MAX = 1_000;
+    private static final int TOKENS_MAX = 200_000;
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
-    private static final ObjectReader DOCUMENTS = new ObjectMapper().readerFor(JsonNode.class);
+    private static final ObjectReader DOCUMENTS = new ObjectMapper(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxTokenCount(TOKENS_MAX)
+                            .build())
+                    .build())
+            .readerFor(JsonNode.class);
     private static final Set<String> ALSO_BELOW_KV = Set.of("lease/revoke", "lease/timetolive", "lease/leases");
 
     private GatewayJson() {}
@@ -72,6 +81,8 @@ final class GatewayJson {
                 if (document == null) throw RequestMapper.invalid("json: null (expected: an object)");
                 messages.add(toMessage(document, empty));
             }
+        } catch (StreamConstraintsException e) {
+            throw new AttuneException(ErrorCode.TOO_LARGE, "json: too large", e);
         } catch (IOException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "json: malformed", e);
         }

@@ -1,5 +1,6 @@
 package dev.attune.facades.etcd;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.attune.access.Permission;
@@ -19,6 +20,7 @@ import dev.attune.facades.etcd.wire.ResignRequest;
 import dev.attune.facades.etcd.wire.UnlockRequest;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -72,7 +74,7 @@ final class LockCalls {
                         this::resign));
     }
 
-    List<EtcdStream> streams() {
+    List<EtcdStream> streams(MemoryShare requests) {
         return List.of(
                 new EtcdStream(
                         LOCK + "Lock",
@@ -94,16 +96,16 @@ final class LockCalls {
                         Permission.READ_KEYS,
                         LeaderRequest.getDefaultInstance(),
                         EtcdStream.Kind.ENDLESS,
-                        call -> new ObserveStream(call, keys)));
+                        call -> new ObserveStream(call, keys, requests)));
     }
 
     /** Begins to wait for a turn. */
-    private interface Wait<Q> {
+    private interface Wait<Q extends Message> {
         CompletableFuture<MessageLite> answer(ServerCall call, Q asked, Waiting<Q> waiting);
     }
 
     /** A call that may wait for as long as the client likes. Whoever goes away before the answer gives its place back. */
-    private static final class Waiting<Q> implements GrpcMethod.Inbound {
+    private static final class Waiting<Q extends Message> implements GrpcMethod.Inbound {
         private final ServerCall call;
         private final Parser<Q> parser;
         private final Wait<Q> wait;

@@ -5,19 +5,27 @@ import dev.attune.facades.etcd.wire.LeaderRequest;
 import dev.attune.facades.etcd.wire.LeaderResponse;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.store.CommandResult;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Tells who leads, and whenever somebody else does or the leader says something new. */
 final class ObserveStream implements GrpcMethod.Inbound {
+    private static final int CALL_BYTES = 4 << 10;
+    private static final long NAME_COPIES = 3;
+
     private final ServerCall call;
     private final KeyService keys;
+    private final MemoryShare requests;
     private volatile @Nullable LockQueue turns;
     private final AtomicReference<@Nullable Runnable> paused = new AtomicReference<>();
 
-    ObserveStream(ServerCall call, KeyService keys) {
+    ObserveStream(ServerCall call, KeyService keys, MemoryShare requests) {
         this.call = call;
         this.keys = keys;
+        this.requests = requests;
     }
 
     @Override
@@ -27,13 +35,17 @@ final class ObserveStream implements GrpcMethod.Inbound {
         LockQueue found = new LockQueue(keys, call.principal(), RequestMapper.bytes(asked.getName()));
         turns = found;
         call.onRoom(this::resume);
-        look(found, 0);
+        // The read continues if the client cancels the call.
+        report(found, 0, requests.during(CALL_BYTES + NAME_COPIES * bytes.length, found::first));
     }
 
     /** @param told the revision of what was told last */
     private void look(LockQueue at, long told) {
-        at.first()
-                .thenAccept(done -> {
+        report(at, told, at.first());
+    }
+
+    private void report(LockQueue at, long told, CompletableFuture<CommandResult> read) {
+        read.thenAccept(done -> {
                     LeaderResponse leader = LockCalls.leader(done);
                     long changed = leader.getKv().getModRevision();
                     if (leader.hasKv() && changed != told) {

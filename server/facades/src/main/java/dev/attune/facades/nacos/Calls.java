@@ -68,7 +68,7 @@ final class Calls {
     }
 
     private CompletableFuture<Payload> answer(GrpcCall call, Payload question) {
-        NacosMessage asked = NacosMessage.read(question);
+        NacosMessage asked = NacosMessage.read(question, call::reserve);
         if (asked.kind().equals("ServerCheckRequest"))
             return answered(
                     "ServerCheckResponse",

@@ -4,7 +4,6 @@ import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.TagAttributes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,7 +42,7 @@ record ConfigMetadata(Map<String, String> attributes, List<String> tags) {
 
     /** Splits a comma-separated list. */
     static List<String> split(String list) {
-        return Arrays.stream(list.split(",", -1))
+        return Parameters.split("tags or types", list, ",").stream()
                 .map(String::strip)
                 .filter(each -> !each.isEmpty())
                 .distinct()

@@ -178,7 +178,7 @@ final class Configs {
 
     private static GrayDraft beta(String addresses) {
         List<String> all = new ArrayList<>();
-        for (String each : addresses.split(",", -1)) if (!each.isBlank()) all.add(each.strip());
+        for (String each : Parameters.split("betaIps", addresses, ",")) if (!each.isBlank()) all.add(each.strip());
         try {
             // Everybody at these addresses gets it, so there is no share to draw.
             return new GrayDraft(BETA, new Audience(Set.of(), all, Map.of(), Audience.EVERYONE), -1, "");

@@ -78,7 +78,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
 
     @Override
     public void message(byte[] bytes) {
-        NacosMessage told = NacosMessage.read(GrpcMethod.parse(Payload.parser(), bytes));
+        NacosMessage told = NacosMessage.read(GrpcMethod.parse(Payload.parser(), bytes), call::reserve);
         if (told.kind().equals("ConnectionSetupRequest")) register(told);
         else if (told.kind().equals("ConfigChangeNotifyResponse")) confirmed(told.text("requestId"));
     }

@@ -23,7 +23,7 @@ final class ListeningForm {
         Map<ConfigKey, String> has = new LinkedHashMap<>();
         for (String line : text.split(LINE, KEYS_MAX + 2)) {
             if (line.isEmpty()) continue;
-            String[] fields = line.split(FIELD, -1);
+            String[] fields = line.split(FIELD, 5);
             if (fields.length < 3 || fields.length > 4 || has.size() == KEYS_MAX)
                 throw new AttuneException(
                         ErrorCode.INVALID_ARGUMENT,

@@ -9,6 +9,7 @@ import dev.attune.facades.nacos.wire.Payload;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * A gRPC message of a client.
@@ -19,9 +20,11 @@ import java.util.Map;
  * @param body its fields
  */
 record NacosMessage(String kind, String token, String address, JsonNode body) {
-    static NacosMessage read(Payload payload) {
+    /** @param reserve receives the memory for the JSON tree before it is allocated, and throws to refuse it */
+    static NacosMessage read(Payload payload, LongConsumer reserve) {
         Metadata metadata = payload.getMetadata();
         Bytes json = Bytes.wrap(payload.getBody().getValue().toByteArray());
+        reserve.accept(Json.estimateTreeBytes(json));
         return new NacosMessage(
                 metadata.getType(),
                 findToken(metadata),

@@ -49,6 +49,7 @@ final class Parameters {
             "nid",
             "Listening-Configs");
 
+    private static final int ENTRIES_MAX = 1_000;
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final Pattern CHARSET = Pattern.compile("charset=\"?([^;\" ]+)");
 
@@ -63,10 +64,18 @@ final class Parameters {
         String type = request.header("Content-Type").orElse(FORM).toLowerCase(Locale.ROOT);
         this.charset = findCharset(type);
         if (request.body().isEmpty() || !type.startsWith(FORM)) return;
-        for (String pair : new String(request.body().unsafeArray(), charset).split("&", -1)) {
+        for (String pair : split("form", new String(request.body().unsafeArray(), charset), "&")) {
             int equals = pair.indexOf('=');
             if (equals > 0) form.putIfAbsent(decode(pair.substring(0, equals)), decode(pair.substring(equals + 1)));
         }
+    }
+
+    /** Splits a form or a list, or fails with {@code INVALID_ARGUMENT} if it has too many entries. */
+    static List<String> split(String name, String text, String separator) {
+        String[] entries = text.split(separator, ENTRIES_MAX + 1);
+        if (entries.length > ENTRIES_MAX)
+            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, name + ": more than " + ENTRIES_MAX + " entries");
+        return List.of(entries);
     }
 
     private static Charset findCharset(String contentType) {

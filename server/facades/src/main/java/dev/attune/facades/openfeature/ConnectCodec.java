@@ -4,11 +4,13 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.attune.http.Json;
+import dev.attune.http.grpc.ProtobufDecoder;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The message encodings of the Connect protocol. */
@@ -31,10 +33,15 @@ enum ConnectCodec {
         return prefix + name().toLowerCase(Locale.ROOT);
     }
 
-    /** Fails with {@code INVALID_ARGUMENT}. Unknown fields are skipped, as the protocol requires. */
-    Message decode(Bytes body, Message prototype) {
+    /**
+     * Fails with {@code INVALID_ARGUMENT}. Unknown fields are skipped, as the protocol requires.
+     *
+     * @param reserve receives the memory for the message's objects before they are allocated, and throws to refuse them
+     */
+    Message decode(Bytes body, Message prototype, LongConsumer reserve) {
+        if (this == PROTO) return ProtobufDecoder.decode(prototype.getParserForType(), body.unsafeArray(), reserve);
+        reserve.accept(Json.estimateTreeBytes(body));
         try {
-            if (this == PROTO) return prototype.getParserForType().parseFrom(body.unsafeArray());
             Message.Builder message = prototype.newBuilderForType();
             // Our parser enforces the limits on size and depth first.
             JsonFormat.parser().ignoringUnknownFields().merge(Json.tree(body).toString(), message);

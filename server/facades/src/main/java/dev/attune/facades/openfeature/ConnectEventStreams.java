@@ -72,6 +72,7 @@ final class ConnectEventStreams implements StreamingProtocol {
             vertx.cancelTimer(timer);
             unregister.run();
             stream.close();
+            streams.memory().responses().cancelWait(output.wake);
         };
         output.onRoom = stream::flush;
         response.closeHandler(closed -> release.run()).endHandler(ended -> release.run());
@@ -116,25 +117,37 @@ final class ConnectEventStreams implements StreamingProtocol {
         private final AtomicBoolean writing = new AtomicBoolean();
         private final Reservation queued = streams.memory().responses().reservation();
         private final StalledClientMonitor stalls;
+        private final ConnectCodec codec;
         private Runnable onRoom = () -> {};
+        // One instance, so that the stream waits in the share only once.
+        private final Runnable wake = this::resume;
 
         ResponseOutput(HttpServerRequest raw) {
             this.raw = raw;
+            this.codec = codec(raw);
             this.stalls = StalledClientMonitor.forResponse(streams.memory().responses(), raw, queued::bytes);
         }
 
+        private void resume() {
+            // The thread that frees memory may hold the lock of another stream.
+            loop.runOnContext(next -> onRoom.run());
+        }
+
         @Override
-        public boolean hasRoom() {
-            return !writing.get();
+        public boolean hasRoom(int bytes) {
+            return !writing.get() && streams.memory().responses().mayQueue(0, bytes, wake);
         }
 
         @Override
         public void send(Message message) {
             writing.set(true);
+            Buffer frame = frame(MESSAGE, codec.encode(message));
+            queued.resize(frame.length());
             loop.runOnContext(next -> {
-                if (raw.response().ended() || raw.response().closed()) return;
-                Buffer frame = frame(MESSAGE, codec(raw).encode(message));
-                queued.resize(frame.length());
+                if (raw.response().ended() || raw.response().closed()) {
+                    queued.close();
+                    return;
+                }
                 stalls.start();
                 raw.response().write(frame).onComplete(written -> {
                     queued.resize(0);

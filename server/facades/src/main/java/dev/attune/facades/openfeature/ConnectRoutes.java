@@ -14,8 +14,10 @@ import java.util.concurrent.CompletionException;
 /** The unary methods of flagd's evaluation service over the Connect protocol, which its Go and web providers use. */
 final class ConnectRoutes implements Routes {
     private final EvaluationCalls calls;
+    private final ContextMemory contexts;
 
-    ConnectRoutes(EvaluationCalls calls) {
+    ConnectRoutes(EvaluationCalls calls, ContextMemory contexts) {
+        this.contexts = contexts;
         this.calls = calls;
     }
 
@@ -29,7 +31,7 @@ final class ConnectRoutes implements Routes {
                     request -> call(method, request)));
     }
 
-    private static CompletableFuture<Reply> call(EvaluationCalls.UnaryMethod method, Request request) {
+    private CompletableFuture<Reply> call(EvaluationCalls.UnaryMethod method, Request request) {
         Optional<ConnectCodec> found = ConnectCodec.find(
                 ConnectCodec.UNARY, request.header("Content-Type").orElse(""));
         if (found.isEmpty())
@@ -38,8 +40,8 @@ final class ConnectRoutes implements Routes {
             return refuse(501, "Content-Encoding: not supported (expected: identity)");
         ConnectCodec codec = found.get();
         request.declareReadOnly();
-        return method.handler()
-                .apply(FlagCaller.of(request), codec.decode(request.body(), method.prototype()))
+        return contexts.run(reserve -> method.handler()
+                        .apply(FlagCaller.of(request), codec.decode(request.body(), method.prototype(), reserve)))
                 .thenApply(response -> Reply.bytes(200, codec.contentType(ConnectCodec.UNARY), codec.encode(response)))
                 .exceptionally(ConnectRoutes::reportEvaluationFailure);
     }

@@ -6,10 +6,13 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.facades.ServedText;
+import dev.attune.http.Json;
+import dev.attune.http.memory.HeapSizes;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.Reservation;
 import dev.attune.http.memory.SoftCache;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses each flag file once for all callers, and counts the files that watches retain in the memory budget. Thread-safe. */
 final class FlagCache {
     private static final int UNWATCHED_MAX = 64;
-    // A JSON tree takes about this multiple of its text.
+    // A file counts as at least this multiple of its text, and as more if its JSON is dense.
     private static final int WEIGHT = 16;
 
     private final Bucketing bucketing;
@@ -64,8 +67,15 @@ final class FlagCache {
         synchronized (parsing) {
             parsed = find(digest);
             if (parsed != null) return parsed;
+            long treeBytes = HeapSizes.estimate(text) + Json.estimateTreeBytes(Bytes.utf8(text));
+            if (treeBytes > share.idleLimit())
+                throw new AttuneException(
+                        ErrorCode.TOO_LARGE,
+                        "The parsed flag file needs more than " + share.idleLimit()
+                                + " bytes, this node's limit (derived from ATTUNE_HEAP).");
             FlagSet flags = FlagSet.parse(text, bucketing);
-            parsed = new Parsed(digest, flags, (long) text.length() * WEIGHT + flags.estimateInheritedBytes());
+            long bytes = Math.max((long) text.length() * WEIGHT, treeBytes + flags.copiedRuleBytes());
+            parsed = new Parsed(digest, flags, bytes + flags.estimateInheritedBytes());
             recent.put(digest, parsed);
             return parsed;
         }

@@ -70,7 +70,7 @@ final class FlagFiles {
         }
         return current.thenCompose(update -> {
             FlagSet flags = source.filter(cache.parse(update).flags());
-            if (flags.names().isEmpty() && sources.size() > 1) return read(caller, sources.subList(1, sources.size()));
+            if (flags.isEmpty() && sources.size() > 1) return read(caller, sources.subList(1, sources.size()));
             polling.asks(caller.principal(), instance).given(FILE, update);
             return CompletableFuture.completedFuture(flags);
         });
@@ -150,7 +150,7 @@ final class FlagFiles {
             FlagSet flags = FlagSet.EMPTY;
             for (FlagSelector.Source source : sources) {
                 flags = source.filter(parsed.getOrDefault(source, file).flags());
-                if (flags.names().isEmpty() && !source.equals(sources.get(sources.size() - 1))) continue;
+                if (flags.isEmpty() && !source.equals(sources.get(sources.size() - 1))) continue;
                 listed.computeIfAbsent(instance(caller, source), spec -> polling.create(caller.principal(), spec));
                 break;
             }

@@ -3,13 +3,14 @@ package dev.attune.facades.openfeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.attune.config.record.Excerpts;
 import dev.attune.http.Json;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.SoftCache;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The flags of a file in flagd's format. Parsing is lenient, because stored files may be invalid. Immutable. */
 final class FlagSet {
@@ -35,7 +37,6 @@ final class FlagSet {
     static final FlagSet EMPTY = parse("{\"flags\":{}}", Bucketing.CURRENT);
 
     private static final String EVALUATORS = "$evaluators";
-    private static final int SELECTIONS_MAX = 64;
     private static final long METADATA_ENTRY_BYTES = 50;
     private static final int TOTAL_STEPS_MAX = 20_000_000;
 
@@ -44,8 +45,8 @@ final class FlagSet {
     private final JsonNode metadata;
     private final SortedMap<String, Flag> flags;
     private final Bucketing bucketing;
-    // Watches with the same selector share one selection.
-    private final SoftCache<Set<String>, FlagSet> selections = new SoftCache<>(SELECTIONS_MAX);
+    private final Set<String> setIds;
+    private final long copiedRuleBytes;
 
     /**
      * One flag.
@@ -66,12 +67,16 @@ final class FlagSet {
             JsonNode evaluators,
             JsonNode metadata,
             SortedMap<String, Flag> flags,
-            Bucketing bucketing) {
+            Bucketing bucketing,
+            Set<String> setIds,
+            long copiedRuleBytes) {
         this.text = text;
         this.evaluators = evaluators;
         this.metadata = metadata;
         this.flags = Collections.unmodifiableSortedMap(flags);
         this.bucketing = bucketing;
+        this.setIds = setIds;
+        this.copiedRuleBytes = copiedRuleBytes;
     }
 
     /** Fails with {@code INVALID_ARGUMENT} if the content is not JSON. */
@@ -98,7 +103,13 @@ final class FlagSet {
             for (JsonNode each : definitions)
                 if (each.hasNonNull("key") && wanted.test(each.get("key").asText()))
                     flags.put(each.get("key").asText(), parse(each, metadata, linker));
-        return new FlagSet(() -> text, file.path(EVALUATORS), metadata, flags, bucketing);
+        Set<String> setIds = flags.values().stream().map(Flag::flagSetId).collect(Collectors.toSet());
+        return new FlagSet(() -> text, file.path(EVALUATORS), metadata, flags, bucketing, setIds, linker.copiedBytes());
+    }
+
+    /** Returns the estimated memory of the rules that were copied to resolve their references. */
+    long copiedRuleBytes() {
+        return copiedRuleBytes;
     }
 
     /** Estimates the memory for the copies of the file's metadata in its flags and in their evaluations. */
@@ -130,22 +141,13 @@ final class FlagSet {
         return merged;
     }
 
-    /** Returns the flags of these flag sets. The empty id selects flags without one. */
+    /** Returns a view of the flags of these flag sets, so that a watch retains no copy. The empty id selects flags without one. */
     FlagSet select(Set<String> flagSetIds) {
-        FlagSet selection = selections.get(flagSetIds);
-        if (selection == null) {
-            selection = createSelection(flagSetIds);
-            selections.put(flagSetIds, selection);
-        }
-        return selection;
-    }
-
-    private FlagSet createSelection(Set<String> flagSetIds) {
-        SortedMap<String, Flag> selected = new TreeMap<>(flags);
-        selected.values().removeIf(flag -> !flagSetIds.contains(flag.flagSetId()));
-        if (selected.size() == flags.size()) return this;
+        Set<String> found = Set.copyOf(Sets.intersection(flagSetIds, setIds));
+        if (found.size() == setIds.size()) return this;
+        SortedMap<String, Flag> selected = Maps.filterValues(flags, flag -> found.contains(flag.flagSetId()));
         JsonNode shared = flagSetIds.contains(metadata.path(FLAG_SET_ID).asText("")) ? metadata : Json.object();
-        return new FlagSet(() -> write(selected, shared), evaluators, shared, selected, bucketing);
+        return new FlagSet(() -> write(selected, shared), evaluators, shared, selected, bucketing, found, 0);
     }
 
     private String write(Map<String, Flag> selected, JsonNode shared) {
@@ -165,6 +167,10 @@ final class FlagSet {
 
     JsonNode metadata() {
         return metadata;
+    }
+
+    boolean isEmpty() {
+        return setIds.isEmpty();
     }
 
     Set<String> names() {

@@ -17,6 +17,8 @@ final class FlagStream implements FlagFiles.Listener {
     // Replaces sent while the client is stalled, because the memory budget counts only the latest file.
     private @Nullable SoftReference<FlagSet> outdated;
     private @Nullable FlagSet pending;
+    // The size of the message for pending once it is known. The message itself is not retained during a wait.
+    private int pendingBytes;
     private boolean closed;
 
     /** Creates the message for a change. */
@@ -28,7 +30,8 @@ final class FlagStream implements FlagFiles.Listener {
 
     /** The response stream of gRPC or Connect. Called from any thread; must not block. */
     interface Output {
-        boolean hasRoom();
+        /** Returns whether a message of this size may be sent. If not, the output calls {@link FlagStream#flush} later. */
+        boolean hasRoom(int bytes);
 
         void send(Message message);
 
@@ -59,6 +62,7 @@ final class FlagStream implements FlagFiles.Listener {
     public synchronized void changed(FlagSet flags, long revision) {
         if (closed) return;
         pending = flags;
+        pendingBytes = 0;
         flush();
         if (pending == null || sent == null) return;
         outdated = new SoftReference<>(sent);
@@ -73,22 +77,26 @@ final class FlagStream implements FlagFiles.Listener {
     /** Sends the pending state if the output has room. */
     synchronized void flush() {
         FlagSet current = pending;
-        if (current == null || closed || !output.hasRoom()) return;
+        if (current == null || closed || !output.hasRoom(pendingBytes)) return;
         FlagSet previous = outdated == null ? sent : outdated.get();
-        pending = null;
         if (outdated != null && previous == null) {
+            pending = null;
             output.fail(new AttuneException(
                     ErrorCode.UNAVAILABLE, "The client reads flag changes too slowly. Connect again."));
             return;
         }
+        Message message = encoder.encode(previous, current);
+        pendingBytes = message.getSerializedSize();
+        if (!output.hasRoom(pendingBytes)) return;
+        pending = null;
         outdated = null;
         sent = current;
-        output.send(encoder.encode(previous, current));
+        output.send(message);
     }
 
     /** Sends a message that keeps proxies from closing an idle stream. */
     synchronized void keepAlive(Message message) {
-        if (sent != null && !closed && output.hasRoom()) output.send(message);
+        if (sent != null && !closed && output.hasRoom(0)) output.send(message);
     }
 
     void close() {

@@ -6,6 +6,8 @@ import dev.attune.http.grpc.GrpcCall;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +31,12 @@ final class GrpcFlagStream implements GrpcMethod.Inbound {
         this.stream = new FlagStream(files, encoder, new CallOutput(call));
         this.files = files;
         this.encoder = encoder;
-        call.onRoom(() -> {
+        Context loop = Vertx.currentContext();
+        // The thread that frees memory may hold the lock of another stream.
+        call.onRoom(() -> loop.runOnContext(next -> {
             stream.flush();
             further.values().forEach(FlagStream::flush);
-        });
+        }));
     }
 
     void onClose(Runnable action) {
@@ -61,8 +65,8 @@ final class GrpcFlagStream implements GrpcMethod.Inbound {
 
     private record CallOutput(GrpcCall call) implements FlagStream.Output {
         @Override
-        public boolean hasRoom() {
-            return call.hasRoom();
+        public boolean hasRoom(int bytes) {
+            return call.hasRoom(bytes);
         }
 
         @Override

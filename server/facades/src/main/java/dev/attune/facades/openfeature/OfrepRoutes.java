@@ -30,8 +30,10 @@ final class OfrepRoutes implements Routes {
     private static final int TAG_LENGTH = 32;
 
     private final FlagFiles files;
+    private final ContextMemory contexts;
 
-    OfrepRoutes(FlagFiles files) {
+    OfrepRoutes(FlagFiles files, ContextMemory contexts) {
+        this.contexts = contexts;
         this.files = files;
     }
 
@@ -63,6 +65,14 @@ final class OfrepRoutes implements Routes {
 
     /** @param errorBody the start of the response to an invalid context */
     private CompletableFuture<Reply> evaluate(
+            Request request, ObjectNode errorBody, BiFunction<FlagSet, JsonNode, Reply> respond) {
+        return contexts.run(reserve -> {
+            reserve.accept(Json.estimateTreeBytes(request.body()));
+            return parseAndEvaluate(request, errorBody, respond);
+        });
+    }
+
+    private CompletableFuture<Reply> parseAndEvaluate(
             Request request, ObjectNode errorBody, BiFunction<FlagSet, JsonNode, Reply> respond) {
         JsonNode context;
         try {

@@ -59,14 +59,15 @@ public final class OpenFeature implements ForeignProtocol {
         CorsPolicy cors = CorsPolicy.parse(ORIGINS, settings.getOrDefault(ORIGINS, ""));
 
         RouteTable ofrep = createTable(OfrepRoutes::rewriteError).cors(cors);
-        new OfrepRoutes(files).mount(ofrep);
+        ContextMemory contexts = new ContextMemory(services.streams().memory().requests());
+        new OfrepRoutes(files, contexts).mount(ofrep);
 
         EvaluationCalls calls = new EvaluationCalls(files);
         RouteTable evaluation = createTable(ConnectError::rewrite)
                 .cors(cors)
                 .guest(createEndpoint(services, calls.grpcMethods()))
                 .guest(new ConnectEventStreams(services.vertx(), services.streams(), files));
-        new ConnectRoutes(calls).mount(evaluation);
+        new ConnectRoutes(calls, contexts).mount(evaluation);
         new NotServed(name()).mount(evaluation);
 
         RouteTable sync =

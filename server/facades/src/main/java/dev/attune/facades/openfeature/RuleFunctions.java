@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 
 /** The operators of targeting rules that evaluate all of their arguments first. */
 final class RuleFunctions {
-    private static final Pattern PATH_SEPARATOR = Pattern.compile("(?<!\\\\)\\.");
+    private static final Splitter PATH_SEPARATOR = Splitter.onPattern("(?<!\\\\)\\.");
     private static final Pattern INDEX = Pattern.compile("0|[1-9][0-9]{0,8}");
 
     private RuleFunctions() {}
@@ -63,7 +64,7 @@ final class RuleFunctions {
         String text = path.isNull() ? "" : RuleValues.toText(path);
         if (text.isEmpty()) return data;
         JsonNode value = data;
-        for (String step : PATH_SEPARATOR.split(text, -1)) value = findChild(value, step.replace("\\.", "."));
+        for (String step : PATH_SEPARATOR.split(text)) value = findChild(value, step.replace("\\.", "."));
         return value;
     }
 

@@ -1,9 +1,11 @@
 package dev.attune.facades.openfeature;
 
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.attune.config.flags.RuleOperators;
+import dev.attune.http.memory.HeapSizes;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -17,6 +19,7 @@ final class RuleLinker {
     private final JsonNode evaluators;
     private final Map<String, Linked> shared = new HashMap<>();
     private final Map<String, FailedLink> failed = new HashMap<>();
+    private long copiedBytes;
 
     /** A shared rule that cannot be used at this depth or below it. */
     private record FailedLink(int depth, RuleException cause) {}
@@ -25,12 +28,18 @@ final class RuleLinker {
      * A rule without references.
      *
      * @param size the number of values in it, with shared rules counted at each use
+     * @param replaced whether it differs from the rule in the file. Only rules that contain a reference are copied.
      */
-    private record Linked(JsonNode rule, int height, long size) {}
+    private record Linked(JsonNode rule, int height, long size, boolean replaced) {}
 
     /** @param evaluators the file's {@code $evaluators} */
     RuleLinker(JsonNode evaluators) {
         this.evaluators = evaluators;
+    }
+
+    /** Returns the estimated memory of the rules that were copied so far. */
+    long copiedBytes() {
+        return copiedBytes;
     }
 
     /** @throws RuleException if the rule is invalid */
@@ -40,7 +49,7 @@ final class RuleLinker {
 
     private Linked link(JsonNode node, int depth) {
         if (depth > DEPTH_MAX) throw tooDeep();
-        if (!node.isContainerNode() || node.isEmpty()) return new Linked(node, 0, 1);
+        if (!node.isContainerNode() || node.isEmpty()) return new Linked(node, 0, 1, false);
         if (node.isArray()) return linkArray(node, depth);
         if (node.size() > 1) throw new RuleException("an object has several operators");
         String operator = node.fieldNames().next();
@@ -48,23 +57,31 @@ final class RuleLinker {
             return resolve(node.get(operator).asText(), depth);
         if (!RuleOperators.isKnown(operator)) throw new RuleException("the operator " + operator + " is unknown");
         Linked operands = link(node.get(operator), depth + 1);
+        if (!operands.replaced) return new Linked(node, operands.height + 1, operands.size, false);
+        copiedBytes += HeapSizes.estimate(JsonToken.START_OBJECT) + HeapSizes.estimate(JsonToken.FIELD_NAME);
         return new Linked(
-                JsonNodeFactory.instance.objectNode().set(operator, operands.rule), operands.height + 1, operands.size);
+                JsonNodeFactory.instance.objectNode().set(operator, operands.rule),
+                operands.height + 1,
+                operands.size,
+                true);
     }
 
     private Linked linkArray(JsonNode array, int depth) {
         ArrayNode rules = JsonNodeFactory.instance.arrayNode(array.size());
         int height = 0;
         long size = 1;
+        boolean replaced = false;
         for (JsonNode element : array) {
             Linked linked = link(element, depth + 1);
             rules.add(linked.rule);
             height = Math.max(height, linked.height);
             size += linked.size;
+            replaced |= linked.replaced;
         }
         if (size > RuleEvaluator.STEPS_MAX)
             throw new RuleException("it has more than " + RuleEvaluator.STEPS_MAX + " values");
-        return new Linked(rules, height + 1, size);
+        if (replaced) copiedBytes += HeapSizes.estimate(JsonToken.START_ARRAY) + (long) Integer.BYTES * rules.size();
+        return new Linked(replaced ? rules : array, height + 1, size, replaced);
     }
 
     private Linked resolve(String name, int depth) {
@@ -75,7 +92,7 @@ final class RuleLinker {
             shared.put(name, linked);
         }
         if (depth + linked.height > DEPTH_MAX) throw tooDeep();
-        return linked;
+        return new Linked(linked.rule, linked.height, linked.size, true);
     }
 
     private Linked linkShared(String name, int depth) {

@@ -25,7 +25,8 @@ final class Structs {
 
     static JsonNode toJson(Struct context) {
         try {
-            return Json.tree(Bytes.utf8(JsonFormat.printer().print(context)));
+            return Json.tree(Bytes.utf8(
+                    JsonFormat.printer().omittingInsignificantWhitespace().print(context)));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "context: not a JSON object", e);
         }

@@ -193,7 +193,7 @@ final class EtcdGatewayTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {ServerCall.class},
                 (proxy, method, arguments) -> RunningFacade.ADMIN);
-        for (EtcdStream each : new LockCalls(keys).streams()) {
+        for (EtcdStream each : new LockCalls(keys).streams(etcd.streams.memory().requests())) {
             if (each.kind() != EtcdStream.Kind.WAITING) continue;
             byte[] request = LockRequest.newBuilder()
                     .setName(ByteString.copyFromUtf8(each.path()))
@@ -204,5 +204,23 @@ final class EtcdGatewayTest {
             assertThatThrownBy(() -> inbound.message(request)).hasMessageContaining("several requests");
             inbound.over();
         }
+    }
+
+    @Test
+    void watchThatDoesNotFitInMemory_isCancelledWithAReason() throws Exception {
+        List<String> received = new CopyOnWriteArrayList<>();
+        Runnable free = RunningFacade.fill(etcd.streams.memory().subscriptions());
+        Socket watch = open("/v3/watch", "{'create_request':{'key':'dw=='}}", received);
+        try (watch) {
+            awaitText(received, "\"cancel_reason\":\"etcdserver: too many requests\"");
+        } finally {
+            free.run();
+        }
+    }
+
+    @Test
+    void bodyWithTooManyTokens_isRefused() throws Exception {
+        assertThat(post("/v3/kv/txn", "{'compare':[" + "{},".repeat(100_000) + "{}]}"))
+                .contains("request is too large");
     }
 }

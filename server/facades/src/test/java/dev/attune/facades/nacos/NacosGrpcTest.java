@@ -1,6 +1,7 @@
 package dev.attune.facades.nacos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Any;
@@ -12,6 +13,8 @@ import dev.attune.facades.nacos.wire.Metadata;
 import dev.attune.facades.nacos.wire.Payload;
 import dev.attune.http.HttpTimeouts;
 import dev.attune.http.Json;
+import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import io.grpc.CallOptions;
@@ -213,5 +216,17 @@ final class NacosGrpcTest {
         connect();
 
         assertThat(ask("ConfigQueryRequest", names(KEY))).contains("\"content\":\"a=2\"");
+    }
+
+    @Test
+    void jsonOfACall_isCountedBeforeItIsParsed() {
+        ObjectNode body = Json.object();
+        for (int i = 0; i < 20_000; i++) body.withArrayProperty("padding").addObject();
+        MemoryShare requests = nacos.streams.memory().requests();
+        Reservation others = requests.reserve(requests.limit() - (1 << 20));
+
+        assertThatThrownBy(() -> ask("ServerCheckRequest", body)).hasMessageContaining("memory for requests");
+        others.close();
+        assertThat(ask("ServerCheckRequest", body)).startsWith("ServerCheckResponse");
     }
 }

@@ -434,4 +434,13 @@ final class NacosHttpTest {
         assertThat(poll.join().body()).contains("0.txt");
         await().until(() -> memory.used() < 40_000);
     }
+
+    @Test
+    void formOrListWithTooManyEntries_isRefused() throws Exception {
+        assertThat(nacos.call("POST", CONFIGS, "a&".repeat(1_001), FORM)).contains("form: more than 1000");
+        for (String list : new String[] {"config_tags", "betaIps"})
+            assertThat(nacos.call("POST", CONFIGS + ONE, "content=a&" + list + "=" + "a,".repeat(1_001), FORM))
+                    .as(list)
+                    .contains("more than 1000");
+    }
 }

@@ -1,17 +1,22 @@
 package dev.attune.facades.openfeature;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.facades.RunningFacade;
 import dev.attune.facades.openfeature.wire.ResolveRequest;
 import dev.attune.facades.openfeature.wire.StringResponse;
 import dev.attune.harness.rest.RestClient;
+import dev.attune.http.memory.MemoryShare;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -113,6 +118,40 @@ final class ConnectTest {
     void longSelector_isRefused() throws Exception {
         try (DataInputStream stream = openStream("reader", "flagSetId=" + "x".repeat(247))) {
             assertThat(readFrame(stream)).contains("invalid_argument", "256 characters");
+        }
+    }
+
+    @Test
+    void largeEvent_waitsForTheResponsesShare() throws Exception {
+        String prefix = "x".repeat(1_000);
+        String flags = IntStream.range(0, 20)
+                .mapToObj(i -> "\"" + prefix + i + "\": {}")
+                .collect(Collectors.joining(",", "{\"flags\": {", "}}"));
+        MemoryShare responses = server.streams.memory().responses();
+        try (DataInputStream stream = openStream("reader", "large")) {
+            assertThat(readFrame(stream)).contains("provider_ready");
+            Runnable free = RunningFacade.fill(responses);
+            try {
+                server.release("large", "flags.json", flags);
+                await().atMost(Duration.ofMinutes(1)).until(responses::hasWaiters);
+            } finally {
+                free.run();
+            }
+
+            assertThat(readFrame(stream)).contains(prefix + 19);
+        }
+    }
+
+    @Test
+    void contextThatExpandsTooMuch_isRefused() throws Exception {
+        String request = "{\"context\": {\"a\": [" + "{},".repeat(30_000) + "{}]}}";
+
+        assertThat(server.call("POST", "/ofrep/v1/evaluate/flags", request, "X-API-Key", "reader"))
+                .contains("when parsed");
+        try (InputStream body = post(
+                        "ResolveAll", "application/json", request.getBytes(StandardCharsets.UTF_8), "reader", "flags")
+                .body()) {
+            assertThat(body).asString(StandardCharsets.UTF_8).contains("when parsed");
         }
     }
 }

@@ -3,11 +3,14 @@ package dev.attune.facades.openfeature;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
+import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -50,8 +53,40 @@ final class FlagCacheTest {
                 .hasMessageContaining("copied into each flag");
     }
 
+    @Test
+    void deeplyNestedRules_areCountedByTheirNodes() {
+        String rule = "{\"!\":".repeat(50) + "{\"$ref\":\"r\"}" + "}".repeat(50);
+        String text = "{\"$evaluators\":{\"r\":{}},\"flags\":{\"f\":{\"targeting\":" + rule + "}}}";
+
+        assertThat(cache.parse(createFile(text)).bytes()).isGreaterThan(55L * text.length());
+        assertThatThrownBy(() -> cache.parse(createFile("[" + (rule + ",").repeat(150) + "1]")))
+                .hasMessageContaining("ATTUNE_HEAP");
+    }
+
+    @Test
+    void selection_doesNotCopyTheFlags() {
+        FlagSet flags = FlagSet.parse(
+                IntStream.range(0, 10_000)
+                        .mapToObj(i -> "\"f" + i + "\": {}")
+                        .collect(Collectors.joining(
+                                ",", "{\"flags\": {\"other\": {\"metadata\": {\"flagSetId\": \"x\"}},", "}}")),
+                Bucketing.CURRENT);
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        assertThat(flags.select(Set.of("x")).names()).containsExactly("other");
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        FlagSet selection = flags.select(Set.of(""));
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100_000);
+        assertThat(selection.names()).hasSize(10_000);
+    }
+
     private static ConfigUpdate createFile(int padding) {
-        Bytes text = Bytes.utf8("{\"flags\": {}}" + " ".repeat(padding));
+        return createFile("{\"flags\": {}}" + " ".repeat(padding));
+    }
+
+    private static ConfigUpdate createFile(String content) {
+        Bytes text = Bytes.utf8(content);
         return new ConfigUpdate(
                 1,
                 true,

@@ -6,7 +6,9 @@ import dev.attune.access.Principal;
 import dev.attune.http.Origins;
 import dev.attune.http.Problems;
 import dev.attune.http.RequestIdHeader;
+import dev.attune.http.memory.HeapSizes;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.Reservation;
 import dev.attune.http.memory.StalledClientMonitor;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -21,6 +23,7 @@ import io.vertx.core.internal.buffer.BufferInternal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -35,17 +38,20 @@ public final class GrpcCall implements ServerCall {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
     private static final int PREFIX_LENGTH = 5;
+    private static final int CALL_BYTES = 4 << 10;
 
     private final HttpServerRequest raw;
     private final Principal principal;
     private final Function<Throwable, Map<String, String>> failures;
     private final Runnable hurry;
     private final MemoryShare memory;
+    private final Reservation requestMemory;
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicBoolean spoke = new AtomicBoolean();
     private final StalledClientMonitor stalls;
     private volatile Runnable onRoom = () -> {};
+    private volatile CompletableFuture<?> work = CompletableFuture.completedFuture(null);
     // One instance, so that the call waits in the share only once.
     private final Runnable wake = this::resume;
 
@@ -55,7 +61,9 @@ public final class GrpcCall implements ServerCall {
             Principal principal,
             Function<Throwable, Map<String, String>> failures,
             Runnable hurry,
-            MemoryShare memory) {
+            MemoryShare memory,
+            Reservation requestMemory) {
+        this.requestMemory = requestMemory;
         this.memory = memory;
         this.hurry = hurry;
         this.raw = raw;
@@ -130,6 +138,27 @@ public final class GrpcCall implements ServerCall {
         stalls.start();
     }
 
+    /**
+     * Counts more memory for the current message, or fails with {@code OVERLOADED}. Call this on the event loop. The memory is released when a
+     * stream has handled the message, or when the work of a unary call has ended.
+     */
+    public void reserve(long bytes) {
+        requestMemory.require(requestMemory.bytes() + bytes);
+    }
+
+    /** Estimates the memory of this call and its headers. The connection stops counting them when the client cancels. */
+    long estimateOwnBytes() {
+        long bytes = CALL_BYTES + HeapSizes.estimate(String.valueOf(raw.uri()));
+        for (Map.Entry<String, String> each : raw.headers())
+            bytes += HeapSizes.estimate(each.getKey()) + HeapSizes.estimate(each.getValue());
+        return bytes;
+    }
+
+    /** Keeps the request counted until its work has ended, even if the client cancels the call. */
+    void holdMemoryUntil(CompletableFuture<?> pending) {
+        work = pending;
+    }
+
     /** Whether anything was sent since this was asked last. */
     boolean spokeSince() {
         return spoke.getAndSet(false);
@@ -173,6 +202,7 @@ public final class GrpcCall implements ServerCall {
     void abandoned() {
         over.set(true);
         memory.cancelWait(wake);
+        work.whenComplete((done, failure) -> requestMemory.close());
     }
 
     boolean isOver() {

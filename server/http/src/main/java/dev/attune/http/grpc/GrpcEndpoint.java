@@ -96,12 +96,7 @@ public final class GrpcEndpoint implements StreamingProtocol {
         ChannelHandlerContext gathered = gatherWrites(raw.connection());
         // A stream's message has no trailers to wait for, and would wait for those of all other streams of the loop.
         Runnable hurry = method.streams() ? gathered::flush : () -> {};
-        new Exchange(
-                        raw,
-                        method,
-                        new GrpcCall(
-                                raw, caller, failures, hurry, streams.memory().responses()))
-                .start();
+        new Exchange(raw, method, caller, hurry).start();
     }
 
     /** Otherwise head, message and trailers of each answer are packets of their own, for each of which the client wakes. */
@@ -123,10 +118,11 @@ public final class GrpcEndpoint implements StreamingProtocol {
         private final GrpcMethod.Inbound inbound;
         private Runnable release = () -> {};
 
-        Exchange(HttpServerRequest raw, GrpcMethod method, GrpcCall call) {
+        Exchange(HttpServerRequest raw, GrpcMethod method, Principal caller, Runnable hurry) {
             this.raw = raw;
             this.method = method;
-            this.call = call;
+            this.call =
+                    new GrpcCall(raw, caller, failures, hurry, streams.memory().responses(), held);
             this.inbound = method.start().apply(call);
         }
 
@@ -203,7 +199,6 @@ public final class GrpcEndpoint implements StreamingProtocol {
         private void over() {
             if (!over.compareAndSet(false, true)) return;
             call.abandoned();
-            held.close();
             release.run();
             inbound.over();
         }

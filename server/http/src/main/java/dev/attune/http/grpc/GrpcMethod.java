@@ -1,6 +1,6 @@
 package dev.attune.http.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.attune.access.Permission;
@@ -33,7 +33,7 @@ public record GrpcMethod(String path, Permission permission, boolean streams, Fu
     }
 
     /** A method with one question and one answer. */
-    public static <Q, R extends MessageLite> GrpcMethod unary(
+    public static <Q extends Message, R extends MessageLite> GrpcMethod unary(
             String path,
             Permission permission,
             Parser<Q> parser,
@@ -53,7 +53,7 @@ public record GrpcMethod(String path, Permission permission, boolean streams, Fu
      * Returns a unary method whose response is never refused for lack of memory, as that of {@link #unary} may be: for a call that can
      * write and return much. The handler must count its result before it writes.
      */
-    public static <Q, R extends MessageLite> GrpcMethod unaryCounted(
+    public static <Q extends Message, R extends MessageLite> GrpcMethod unaryCounted(
             String path,
             Permission permission,
             Parser<Q> parser,
@@ -61,16 +61,12 @@ public record GrpcMethod(String path, Permission permission, boolean streams, Fu
         return new GrpcMethod(path, permission, false, call -> new Unary<>(call, parser, handler));
     }
 
-    /** The message in these bytes; fails with {@code INVALID_ARGUMENT}. */
-    public static <Q> Q parse(Parser<Q> parser, byte[] bytes) {
-        try {
-            return parser.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "message: malformed", e);
-        }
+    /** Parses a message of a stream, or fails with {@code INVALID_ARGUMENT} or {@code TOO_LARGE}. */
+    public static <Q extends Message> Q parse(Parser<Q> parser, byte[] bytes) {
+        return ProtobufDecoder.decodeSmall(parser, bytes);
     }
 
-    private static final class Unary<Q, R extends MessageLite> implements Inbound {
+    private static final class Unary<Q extends Message, R extends MessageLite> implements Inbound {
         private final GrpcCall call;
         private final Parser<Q> parser;
         private final BiFunction<GrpcCall, Q, CompletableFuture<R>> handler;
@@ -93,7 +89,11 @@ public record GrpcMethod(String path, Permission permission, boolean streams, Fu
         @Override
         public void complete() {
             if (received == 0) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "messages: 0 (expected: 1)");
-            handler.apply(call, parse(parser, question)).whenComplete((answer, failure) -> {
+            Q request =
+                    ProtobufDecoder.decode(parser, question, bytes -> call.reserve(bytes + call.estimateOwnBytes()));
+            CompletableFuture<R> response = handler.apply(call, request);
+            call.holdMemoryUntil(response);
+            response.whenComplete((answer, failure) -> {
                 if (failure != null) {
                     call.fail(failure);
                     return;

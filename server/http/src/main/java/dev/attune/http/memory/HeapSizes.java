@@ -1,9 +1,10 @@
 package dev.attune.http.memory;
 
+import com.fasterxml.jackson.core.JsonToken;
 import java.util.Collection;
 import java.util.Map;
 
-/** Estimates the memory of strings in collections, in bytes. */
+/** Estimates the memory of strings in collections and of JSON trees, in bytes. */
 public final class HeapSizes {
     // The string, its array, and its part of the collection.
     private static final int STRING_BYTES = 56;
@@ -22,5 +23,16 @@ public final class HeapSizes {
 
     public static long estimate(Map<String, String> labels) {
         return estimate(labels.keySet()) + estimate(labels.values());
+    }
+
+    /** Estimates one node of a JSON tree, without its children and its characters. */
+    public static long estimate(JsonToken token) {
+        return switch (token) {
+            case START_OBJECT -> 176;
+            case START_ARRAY -> 104;
+            case FIELD_NAME, VALUE_STRING -> 64;
+            case END_OBJECT, END_ARRAY -> 0;
+            default -> 24;
+        };
     }
 }

@@ -87,6 +87,8 @@ final class Drafts {
         if (change.edits().size() != 1
                 || change.state() == ChangeState.RELEASED
                 || change.state() == ChangeState.REJECTED) return false;
+        // Edits that a rollout has rolled back must not return with the next release.
+        if (change.state() == ChangeState.APPROVED && change.note().startsWith("rollout ")) return false;
         Coordinate file = change.file(environment, change.edits().get(0));
         return change.id().endsWith(deriveIdSuffix(change.author(), file))
                 || (change.state() == ChangeState.DRAFT && change.message().equals(message(file)));

@@ -22,6 +22,7 @@ import dev.attune.centre.secrets.SecretKeys;
 import dev.attune.centre.secrets.Secrets;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.facades.RunningFacade;
@@ -175,6 +176,21 @@ final class DraftsTest {
         assertThatThrownBy(() -> append("c=\\uZZ\n").join()).hasCauseInstanceOf(AttuneException.class);
         release("first").join();
         assertThat(readReleased()).isEqualTo("a=1\nb=2\n");
+    }
+
+    @Test
+    void editThatWasRolledBack_isNotPartOfTheNextRelease() {
+        String id = append("a=bad\n").join().id();
+        Change approved = changes.submit(AUTHOR, "prod", id).join();
+        Change returned = ChangeFlow.notBrought(
+                new ChangeFlow(EnvironmentSettings.NONE).releasing(approved, 1, 0), "rollout 1 rolled back");
+        store.write(new Command.Mutate(null, Operation.Put.of(Change.key("prod", id), returned.encode())))
+                .join();
+
+        append("b=1\n").join();
+        release("next").join();
+
+        assertThat(readReleased()).isEqualTo("b=1\n");
     }
 
     @Test

@@ -141,7 +141,8 @@ public final class Scraper {
         SignalOrigin source =
                 new SignalOrigin(target.scope(), target.instance(), Collections.emptySortedMap(), "scrape");
         SignalBatch batch = new SignalBatch(source, measurements, List.of());
-        held.resize(batch.bytes());
+        // The store counts the batch while it waits.
+        held.close();
         return signals.take(List.of(batch), batch.bytes());
     }
 }

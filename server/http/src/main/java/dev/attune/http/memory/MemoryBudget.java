@@ -47,6 +47,7 @@ public final class MemoryBudget {
     private final MemoryShare settings;
     private final BulkRequestQueue bulkRequests;
     private final BulkRequestQueue bulkWrites;
+    private final BulkRequestQueue rolloutSteps;
 
     /** @param total returns the size of the budget, which may change */
     public MemoryBudget(LongSupplier total) {
@@ -93,6 +94,7 @@ public final class MemoryBudget {
                 .toList();
         bulkRequests = new BulkRequestQueue(bulk);
         bulkWrites = new BulkRequestQueue(bulk);
+        rolloutSteps = new BulkRequestQueue(bulk);
     }
 
     /** Returns the budget of this JVM's heap, which shrinks as the key index grows. */
@@ -185,7 +187,7 @@ public final class MemoryBudget {
         return exports;
     }
 
-    /** Scraped responses until they are stored, and PromQL and metric queries in progress. */
+    /** Scraped responses until they are parsed, and PromQL and metric queries in progress. */
     public MemoryShare scrapes() {
         return scrapes;
     }
@@ -229,9 +231,14 @@ public final class MemoryBudget {
         return bulkWrites;
     }
 
+    /** The steps of running rollouts have their own queue, so that an automatic rollback waits for no request. */
+    BulkRequestQueue rolloutSteps() {
+        return rolloutSteps;
+    }
+
     /** Returns how many requests are waiting for their turn to read much stored data. */
     public int countWaitingBulkRequests() {
-        return bulkRequests.countWaiting() + bulkWrites.countWaiting();
+        return bulkRequests.countWaiting() + bulkWrites.countWaiting() + rolloutSteps.countWaiting();
     }
 
     /** Returns the largest result of one read. */

@@ -25,6 +25,7 @@ public final class ReadAccount {
 
     private final MemoryBudget memory;
     private final BooleanSupplier readOnly;
+    private final BulkRequestQueue writeQueue;
     private final Reservation held;
     private final long startNanos = System.nanoTime();
     private volatile boolean closed;
@@ -36,10 +37,20 @@ public final class ReadAccount {
 
     /** @param readOnly returns whether the request changes nothing. Other requests always wait, because they may have written already. */
     public ReadAccount(MemoryBudget memory, BooleanSupplier readOnly) {
+        this(memory, readOnly, memory.bulkWrites());
+    }
+
+    private ReadAccount(MemoryBudget memory, BooleanSupplier readOnly, BulkRequestQueue writeQueue) {
+        this.writeQueue = writeQueue;
         this.memory = memory;
         this.readOnly = readOnly;
         this.queue = memory.bulkRequests();
         this.held = memory.reads().reservation();
+    }
+
+    /** Creates the account of a rollout's automatic step, which waits only for other such steps. */
+    public static ReadAccount forRolloutStep(MemoryBudget memory) {
+        return new ReadAccount(memory, () -> false, memory.rolloutSteps());
     }
 
     /** Returns the account of the request that this thread is working for, if any. */
@@ -119,7 +130,7 @@ public final class ReadAccount {
         if (abandoned && readOnly.getAsBoolean()) return CompletableFuture.failedFuture(createDisconnectError());
         bytes += readBytes;
         if (turn == null && tryReserve()) return CompletableFuture.completedFuture(null);
-        if (!readOnly.getAsBoolean()) return enterQueue(memory.bulkWrites(), false);
+        if (!readOnly.getAsBoolean()) return enterQueue(writeQueue, false);
         return enterQueue(memory.bulkRequests(), System.nanoTime() - startNanos < REFUSAL_NANOS);
     }
 

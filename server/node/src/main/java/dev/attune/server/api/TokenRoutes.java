@@ -33,11 +33,11 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Names;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -114,9 +114,12 @@ public final class TokenRoutes implements Routes {
 
     private CompletableFuture<Reply> groups(Request request) {
         return tokens.groups().list(request.principal()).thenApply(all -> {
-            List<GroupList.Entry> groups = new ArrayList<>();
-            all.forEach((name, scope) ->
-                    groups.add(new GroupList.Entry(name, toKeyGrantInfos(scope.keys()), toGrantInfos(scope.grants()))));
+            List<GroupList.Entry> groups = MappedList.of(
+                    all,
+                    each -> new GroupList.Entry(
+                            each.getKey(),
+                            toKeyGrantInfos(each.getValue().keys()),
+                            toGrantInfos(each.getValue().grants())));
             return Reply.json(200, new GroupList(groups));
         });
     }
@@ -148,8 +151,7 @@ public final class TokenRoutes implements Routes {
 
     private CompletableFuture<Reply> list(Request request) {
         return tokens.list(request.principal())
-                .thenApply(all -> Reply.json(
-                        200, new TokenList(all.stream().map(TokenRoutes::toInfo).toList())));
+                .thenApply(all -> Reply.json(200, new TokenList(MappedList.of(all, TokenRoutes::toInfo))));
     }
 
     private CompletableFuture<Reply> revoke(Request request) {

@@ -15,6 +15,7 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.net.URI;
@@ -71,8 +72,8 @@ public final class LoginRoutes implements Routes {
 
     private CompletableFuture<Reply> logIn(Request request) {
         LoginRequest body = Json.readLeniently(Json.tree(request.body()), LoginRequest.class);
-        return provider()
-                .finish(address(orEmpty(body.redirectUri())), orEmpty(body.code()), orEmpty(body.verifier()))
+        return ReadAccount.propagate(provider()
+                        .finish(address(orEmpty(body.redirectUri())), orEmpty(body.code()), orEmpty(body.verifier())))
                 .thenCompose(logins::logIn)
                 .thenApply(made -> Reply.json(
                         201,

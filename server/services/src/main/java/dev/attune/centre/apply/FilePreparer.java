@@ -22,10 +22,12 @@ import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.Problems;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.store.StagedTxn;
 import java.util.Base64;
 import java.util.List;
@@ -50,6 +52,8 @@ final class FilePreparer {
     private final SourceRef source;
     private final String from;
     private long currentBytes;
+    // Settings, fingerprints of secrets, and what encryption adds to the contents.
+    private long addedBytes;
 
     FilePreparer(
             KeyspaceClient reads,
@@ -86,6 +90,7 @@ final class FilePreparer {
                 FileSettings.key(file.environment(), file.application(), file.file()),
                 ManagedFile.key(file));
         return reads.keys(keys, level).thenCompose(found -> {
+            addedBytes += measure(found.get(1)) + 3 * measure(found.get(2));
             Optional<Pointer> pointer = Optional.ofNullable(found.get(0)).map(Pointer::decode);
             FileSettings settings = Optional.ofNullable(found.get(1))
                     .map(each -> FileSettings.decode(each.value()))
@@ -112,7 +117,18 @@ final class FilePreparer {
                     ErrorCode.TOO_LARGE,
                     "One change can replace or delete " + StagedTxn.BYTES_MAX
                             + " bytes. Split the change: use apply with --exclude, or delete some files first.");
-        return prepare(desired);
+        if (addedBytes > StagedTxn.BYTES_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The settings and encrypted secrets of one change exceed " + StagedTxn.BYTES_MAX
+                            + " bytes. Split the change: use apply with --exclude.");
+        long before = addedBytes;
+        return prepare(desired)
+                .thenCompose(file -> ReadAccount.reserve(addedBytes - before).thenApply(reserved -> file));
+    }
+
+    private static long measure(@Nullable KeyValue stored) {
+        return stored == null ? 0 : stored.value().size();
     }
 
     private record Stored(
@@ -156,6 +172,7 @@ final class FilePreparer {
                 .isPresent();
         if (sameFormat && given.equals(current)) return completedFuture(result.apply(DriftState.SAME, given));
         Bytes declared = matcher.reuse(encrypt(file, format, given, matcher), current);
+        addedBytes += 2L * Math.max(0, declared.size() - given.size());
         CompletableFuture<List<TunedKey>> tunedKeys =
                 sameFormat ? writes.findTunedKeys(file, level) : completedFuture(List.of());
         return readRelease(file, stored.rollout.map(RolloutLock::release).orElse(0L))

@@ -9,13 +9,13 @@ import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -30,13 +30,11 @@ public final class GroupService {
     }
 
     /** Every group. */
-    public CompletableFuture<Map<String, Scope>> list(Principal caller) {
+    public CompletableFuture<List<Map.Entry<String, Scope>>> list(Principal caller) {
         caller.require(Permission.ADMIN);
-        return reads.range(Scope.allGroups(), ReadLevel.LINEARIZABLE).thenApply(all -> {
-            Map<String, Scope> groups = new TreeMap<>();
-            for (KeyValue each : all) groups.put(Scope.groupOf(each.key()), Scope.decode(each.value()));
-            return groups;
-        });
+        return reads.range(Scope.allGroups(), ReadLevel.LINEARIZABLE)
+                .thenApply(all ->
+                        MappedList.of(all, each -> Map.entry(Scope.groupOf(each.key()), Scope.decode(each.value()))));
     }
 
     /** Sets what a group may do. */

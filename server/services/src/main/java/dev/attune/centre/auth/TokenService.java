@@ -12,6 +12,7 @@ import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.http.Authorizer;
+import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -170,9 +171,7 @@ public final class TokenService implements Authorizer {
     public CompletableFuture<List<TokenRecord>> list(Principal caller) {
         caller.require(Permission.ADMIN);
         return reads.range(KeyRange.prefix(TokenRecord.folder()), ReadLevel.LINEARIZABLE)
-                .thenApply(all -> all.stream()
-                        .map(kv -> TokenRecord.of(kv.key(), kv.value()))
-                        .toList());
+                .thenApply(all -> MappedList.of(all, kv -> TokenRecord.of(kv.key(), kv.value())));
     }
 
     /** Takes a token back; the last administrator's is refused. */

@@ -8,12 +8,10 @@ import dev.attune.api.changes.ChangeDetails;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.changes.StoredChanges.Held;
-import dev.attune.centre.concurrent.AsyncLoop;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.files.FileWrites;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.KeyspaceClient;
-import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.rollouts.RolloutOperations;
 import dev.attune.centre.rollouts.RolloutRequest;
 import dev.attune.config.change.Change;
@@ -21,17 +19,12 @@ import dev.attune.config.change.ChangeDigest;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
-import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.format.Document;
-import dev.attune.config.format.Format;
-import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FreeText;
 import dev.attune.model.kv.Compare;
-import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.RolloutRecord;
 import java.security.SecureRandom;
@@ -45,7 +38,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +77,7 @@ public final class ChangeService {
             this(edit, text, Set.of());
         }
 
-        private Text withContent(Document encrypted) {
+        Text withContent(Document encrypted) {
             Set<String> supplied = new HashSet<>(suppliedSecrets);
             supplied.addAll(encrypted.suppliedSecrets());
             return new Text(edit, encrypted.bytes(), supplied);
@@ -100,7 +92,8 @@ public final class ChangeService {
     /** Creates a draft with the rollout and the release time that its author requests. */
     CompletableFuture<Change> create(
             Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
-        return encrypt(caller, environment, given)
+        return new ChangeEncryptor(reads, writes)
+                .encrypt(caller, environment, given)
                 .thenCompose(texts -> storeDraft(caller, environment, freshId(), message, texts, plan));
     }
 
@@ -165,14 +158,17 @@ public final class ChangeService {
     /** Replaces the edits and the release plan of a draft. Only its author may. */
     CompletableFuture<Change> edit(
             Principal caller, String environment, String id, String message, List<Text> given, ReleasePlan plan) {
-        return encrypt(caller, environment, given).thenCompose(texts -> held(caller, Verb.EDIT, environment, id)
-                .thenCompose(held -> replaceDraft(caller, held, message, texts, plan)));
+        return new ChangeEncryptor(reads, writes)
+                .encrypt(caller, environment, given)
+                .thenCompose(texts -> held(caller, Verb.EDIT, environment, id)
+                        .thenCompose(held -> replaceDraft(caller, held, message, texts, plan)));
     }
 
     /** Creates or replaces a draft. Fails with {@code CONFLICT} if it is no longer as the caller has read it. */
     public CompletableFuture<Change> saveIfUnchanged(
             Principal caller, String environment, DraftVersion read, String message, List<Text> given) {
-        return encrypt(caller, environment, given)
+        return new ChangeEncryptor(reads, writes)
+                .encrypt(caller, environment, given)
                 .thenCompose(texts -> read.change() == null
                         ? storeDraft(caller, environment, read.id(), message, texts, ReleasePlan.NONE)
                         : held(caller, Verb.EDIT, environment, read.id())
@@ -201,35 +197,6 @@ public final class ChangeService {
                 });
     }
 
-    private CompletableFuture<List<Text>> encrypt(Principal caller, String environment, List<Text> given) {
-        caller.require(List.of(Verb.EDIT), environment, "", "");
-        List<Coordinate> files = given.stream()
-                .map(Text::edit)
-                .map(edit -> new Coordinate(environment, edit.application(), edit.cluster(), edit.file()))
-                .toList();
-        files.forEach(file -> caller.require(file, Verb.EDIT));
-        List<Bytes> keys = files.stream()
-                .map(file -> FileSettings.key(environment, file.application(), file.file()))
-                .toList();
-        boolean withSettings = given.stream().anyMatch(each -> each.edit().settings() != null);
-        return reads.requireFeatureIf(withSettings, ClusterFeature.SETTINGS_IN_CHANGES)
-                .thenCompose(supported -> reads.keys(keys, ReadLevel.LINEARIZABLE))
-                .thenCompose(found -> new AsyncLoop(writes.workers())
-                        .map(IntStream.range(0, files.size()).boxed().toList(), i -> {
-                            Text each = given.get(i);
-                            Coordinate file = files.get(i);
-                            KeyValue settings = found.get(i);
-                            FileSettings stored =
-                                    settings == null ? FileSettings.NONE : FileSettings.decode(settings.value());
-                            SettingsEdit edited = each.edit().settings();
-                            Format format = (edited == null ? stored : edited.after()).formatOf(file.file());
-                            return CompletableFuture.completedFuture(
-                                    each.edit().delete()
-                                            ? each
-                                            : each.withContent(writes.encryptSecrets(file, format, each.text())));
-                        }));
-    }
-
     private static List<Operation> puts(String environment, Change change, List<Text> texts) {
         List<Operation> puts = new ArrayList<>();
         puts.add(Operation.Put.of(Change.key(environment, change.id()), change.encode()));
@@ -240,12 +207,9 @@ public final class ChangeService {
     }
 
     private CompletableFuture<FileBatch.Planned> checked(String environment, Change change, List<Text> texts) {
-        long bytes = texts.stream().mapToLong(each -> each.text().size()).sum();
-        if (texts.isEmpty() || texts.size() > Change.FILES_MAX || bytes > Change.BYTES_MAX)
-            throw new AttuneException(
-                    ErrorCode.INVALID_ARGUMENT,
-                    "edits: " + texts.size() + " with " + bytes + " bytes (expected: 1.." + Change.FILES_MAX
-                            + " with <= " + Change.BYTES_MAX + " bytes)");
+        ChangeEncryptor.requireSize(
+                texts.size(),
+                texts.stream().mapToLong(each -> each.text().size()).sum());
         return releases.check(environment, change, texts);
     }
 

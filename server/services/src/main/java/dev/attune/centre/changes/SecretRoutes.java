@@ -68,7 +68,9 @@ public final class SecretRoutes implements Routes {
 
     private CompletableFuture<RotationResponse> submit(Principal caller, String environment, String application) {
         RotationSubmitter submitter = new RotationSubmitter(caller, environment);
-        return files.planRotation(caller, environment, application, submitter::add)
+        // The first pass finds a missing key before any change is submitted.
+        return files.planRotation(caller, environment, application, each -> CompletableFuture.completedFuture(null))
+                .thenCompose(checked -> files.planRotation(caller, environment, application, submitter::add))
                 .thenCompose(done -> submitter.flush())
                 .thenApply(done -> new RotationResponse(List.of(), emptyToNull(submitter.ids)));
     }

@@ -43,12 +43,17 @@ final class Importers {
     private final Map<Coordinate, Bytes> instead;
     private final Set<String> indexed = new HashSet<>();
     private final Map<FileName, Set<Coordinate>> readers = new HashMap<>();
+    // Only the importers of these files are indexed.
+    private final Set<FileName> wanted = new HashSet<>();
     private boolean allIndexed;
 
     /** @param instead texts that are released together with the deletions; empty ones for files that are deleted */
     Importers(KeyspaceClient reads, Map<Coordinate, Bytes> instead) {
         this.reads = reads;
         this.instead = instead;
+        instead.forEach((file, text) -> {
+            if (text.size() == 0) wanted.add(new FileName(file.application(), file.file()));
+        });
     }
 
     /** Fails with {@code FAILED_PRECONDITION} when files would lose what they import from this one. */
@@ -83,6 +88,10 @@ final class Importers {
     /** Completes with the addresses of the files that import this file. */
     CompletableFuture<Set<String>> find(FileSnapshot snapshot) {
         Coordinate file = snapshot.file();
+        if (wanted.add(new FileName(file.application(), file.file()))) {
+            indexed.clear();
+            allIndexed = false;
+        }
         if (indexed.isEmpty() && !allIndexed) instead.forEach((at, text) -> index(at, Format.of(at.file()), text));
         CompletableFuture<Void> read = allIndexed || snapshot.settings().equals(FileSettings.NONE)
                 ? indexApplication(file, snapshot.level())
@@ -148,7 +157,8 @@ final class Importers {
             Map<String, String> keys = Document.stored(at.file(), format, text).keys();
             if (keys == null) return;
             for (FileName each : Imports.of(at.application(), keys))
-                readers.computeIfAbsent(each, name -> new HashSet<>()).add(at);
+                if (wanted.contains(each))
+                    readers.computeIfAbsent(each, name -> new HashSet<>()).add(at);
         } catch (InvalidDocumentException | IllegalArgumentException e) {
             // Written before imports were checked: nobody gets anything by way of it.
             return;

@@ -2,6 +2,7 @@ package dev.attune.centre.overview;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
+import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.centre.changes.ChangeListLimit;
 import dev.attune.centre.changes.ChangeService;
 import dev.attune.centre.cluster.ClusterStatus;
@@ -86,8 +87,9 @@ public final class OverviewService {
         for (String name : names) {
             // One environment's records at a time, to limit memory use. Waiting for other nodes overlaps.
             CompletableFuture<OpenRecords> open = turn.thenCompose(earlier -> readOpen(caller, name, latest, limit));
-            all.add(open.thenCompose(records -> in(caller, name, records)));
-            turn = open;
+            var policies = open.thenCompose(records -> sources.proposals.waiting(caller, name));
+            all.add(policies.thenCompose(waiting -> in(caller, name, open.join(), waiting)));
+            turn = policies;
         }
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                 .thenApply(done -> new Seen(
@@ -125,19 +127,19 @@ public final class OverviewService {
         return changes.thenCombine(rollouts, OpenRecords::new);
     }
 
-    private CompletableFuture<InEnvironment> in(Principal caller, String name, OpenRecords open) {
+    private CompletableFuture<InEnvironment> in(
+            Principal caller, String name, OpenRecords open, List<PolicyInfo> policies) {
         var applications = sources.files.applications(caller, name, ReadLevel.LINEARIZABLE);
         var approvals = sources.settings.environment(caller, name).thenApply(EnvironmentSettings::approvals);
-        var policies = sources.proposals.waiting(caller, name);
         var rejections = rejections(caller, name);
-        return CompletableFuture.allOf(applications, approvals, policies, rejections)
+        return CompletableFuture.allOf(applications, approvals, rejections)
                 .thenApply(done -> new InEnvironment(
                         name,
                         applications.join().names(),
                         approvals.join(),
                         open.rollouts,
                         open.changes,
-                        policies.join(),
+                        policies,
                         rejections.join()));
     }
 

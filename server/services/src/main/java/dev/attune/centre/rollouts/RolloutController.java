@@ -204,7 +204,7 @@ final class RolloutController {
     }
 
     private <T> CompletableFuture<T> runCounted(Supplier<CompletableFuture<T>> work) {
-        return new ReadAccount(host.memory(), () -> false).run(work);
+        return ReadAccount.forRolloutStep(host.memory()).run(work);
     }
 
     private void onLane(Led one, @Nullable Throwable failure, Runnable then) {

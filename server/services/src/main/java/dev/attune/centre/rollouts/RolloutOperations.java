@@ -210,8 +210,10 @@ public final class RolloutOperations {
 
     /** The rollouts that move one of the files. */
     private CompletableFuture<Set<Long>> holders(RolloutRequest.Load load) {
-        List<Bytes> keys = new ArrayList<>();
-        for (FileBatch.Item each : load.items()) keys.add(FileKeys.pointer(each.file()));
+        List<Bytes> keys = load.items().stream()
+                .map(each -> FileKeys.pointer(each.file()))
+                .distinct()
+                .toList();
         return reads.keys(keys, ReadLevel.LINEARIZABLE).thenApply(found -> {
             Set<Long> holders = new TreeSet<>();
             for (KeyValue each : found) {

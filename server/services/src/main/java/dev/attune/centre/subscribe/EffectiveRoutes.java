@@ -15,9 +15,9 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.http.memory.MappedList;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
-import java.util.AbstractList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,19 +81,8 @@ public final class EffectiveRoutes implements Routes {
     private static EffectiveResponse.Entry toEntry(
             EffectiveFiles.EffectiveFile file, Map<Coordinate, List<TunedKey>> tuned) {
         FileContent content = file.content();
-        // A view, so that each key exists only while it is encoded.
-        List<EffectiveResponse.Key> keys = new AbstractList<>() {
-            @Override
-            public EffectiveResponse.Key get(int index) {
-                EffectiveFiles.Value value = file.keys().get(index);
-                return toKey(value, tuned.getOrDefault(value.source(), List.of()));
-            }
-
-            @Override
-            public int size() {
-                return file.keys().size();
-            }
-        };
+        List<EffectiveResponse.Key> keys =
+                MappedList.of(file.keys(), value -> toKey(value, tuned.getOrDefault(value.source(), List.of())));
         return new EffectiveResponse.Entry(
                 content.file(), content.cluster(), content.release(), file.gray(), content.sha256(), keys);
     }

@@ -70,6 +70,16 @@ final class ReservedWorkTest {
     }
 
     @Test
+    void rolloutSteps_waitOnlyForEachOther() {
+        ReadAccount first = ReadAccount.forRolloutStep(memory);
+        assertThat(first.add(50_000_000)).isCompleted();
+        var second = ReadAccount.forRolloutStep(memory).add(50_000_000);
+        assertThat(second).isNotDone();
+        first.close();
+        assertThat(second).isCompleted();
+    }
+
+    @Test
     void batchOfManyFiles_waitsForATurn() {
         assertThat(runAfterWaiting(() -> plan(800, i -> "a=1")).releases()).hasSize(800);
     }

@@ -112,8 +112,7 @@ public final class TuningHost {
     /** Cleans up after policies that were deleted or have stopped climbing. */
     private CompletableFuture<Void> orphans(LeaderTerm leadership, AppPolicies app) {
         CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
-        boolean crowded =
-                app.survey().hasTooManyStates() && app.survey().skipped().isEmpty();
+        boolean crowded = app.survey().hasTooManyStates() && app.isComplete();
         for (Map.Entry<PolicyId, PolicyState> each : app.survey().states().entrySet()) {
             PolicyId id = each.getKey();
             PolicyState.Moving moving = each.getValue().moving();
@@ -146,6 +145,10 @@ public final class TuningHost {
                         List.of(leadership.fence(), survey.unchanged(TuneKeys.state(id))), deletes, List.of()))
                 .thenAccept(done -> {
                     if (done.succeeded()) LOG.info("event=policy-history-deleted policy={}", id);
+                })
+                .exceptionally(failure -> {
+                    told(id.toString(), failure);
+                    return null;
                 });
     }
 

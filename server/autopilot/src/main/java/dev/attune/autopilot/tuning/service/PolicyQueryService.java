@@ -49,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,7 @@ public final class PolicyQueryService {
         this.shelf = shelf;
     }
 
-    /** Those of an environment, an application at a time. */
+    /** Those of an environment, an application at a time, without their instances and untuned files. */
     public CompletableFuture<List<AppPolicies>> list(Principal caller, String environment) {
         caller.require(List.of(Verb.READ), environment, "", "");
         return TuningSnapshot.read(reads, ReadLevel.LINEARIZABLE).thenCompose(survey -> {
@@ -87,9 +88,17 @@ public final class PolicyQueryService {
             CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
             for (List<Coordinate> each : survey.sources().values())
                 if (each.get(0).environment().equals(environment))
-                    chain = chain.thenCompose(done -> AppPolicies.read(reads, instances, shelf, survey, each))
+                    chain = chain.thenCompose(done -> AppPolicies.read(reads, InstanceReader.NONE, shelf, survey, each))
                             .thenApply(app -> apps.isEmpty() ? app : app.withRulesOf(apps.get(0)))
-                            .thenAccept(apps::add);
+                            .thenAccept(app -> {
+                                app.view()
+                                        .pointers()
+                                        .keySet()
+                                        .retainAll(app.tuning().stream()
+                                                .map(policy -> policy.target().toString())
+                                                .collect(Collectors.toSet()));
+                                apps.add(app);
+                            });
             return chain.thenApply(
                     done -> apps.stream().map(each -> each.seenBy(caller)).toList());
         });

@@ -25,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public record AppPolicies(
         TuningSnapshot survey, AppView view, List<LoadedPolicy> tuning, List<Policy> all, List<String> problems) {
+    private static final String WARNING = ": warning: policy ";
+
     /** @param sources the files of the application that hold, or held, policies; one at least */
     public static CompletableFuture<AppPolicies> read(
             KeyspaceClient reads,
@@ -58,8 +60,7 @@ public record AppPolicies(
         all.addAll(page.policies());
         for (LoadedPolicy each : LoadedPolicy.in(page, file)) {
             String name = each.id().name();
-            for (String warning : each.spec().warnings())
-                problems.add(file + ": warning: policy " + name + ": " + warning);
+            for (String warning : each.spec().warnings()) problems.add(file + WARNING + name + ": " + warning);
             if (find(name).isEmpty()) tuning.add(each);
             else problems.add(file + ": another file has a policy " + name);
         }
@@ -85,6 +86,11 @@ public record AppPolicies(
                 view.instances(),
                 view.unknown());
         return new AppPolicies(survey, shared, tuning, all, problems);
+    }
+
+    /** Returns whether every policy of the application was loaded. */
+    public boolean isComplete() {
+        return problems.stream().allMatch(each -> each.startsWith(WARNING, each.indexOf(": ")));
     }
 
     public Optional<LoadedPolicy> find(String name) {

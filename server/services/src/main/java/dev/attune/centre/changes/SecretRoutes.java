@@ -9,6 +9,7 @@ import dev.attune.api.access.RotationResponse;
 import dev.attune.centre.files.Edit;
 import dev.attune.centre.files.FileRequests;
 import dev.attune.centre.files.FileService;
+import dev.attune.centre.files.ReencryptedFile;
 import dev.attune.centre.files.SettingsService;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -88,7 +89,7 @@ public final class SecretRoutes implements Routes {
             this.environment = environment;
         }
 
-        CompletableFuture<Void> add(FileService.Reencrypted next) {
+        CompletableFuture<Void> add(ReencryptedFile next) {
             boolean full =
                     texts.size() == Change.FILES_MAX || bytes + next.content().size() > Change.BYTES_MAX;
             CompletableFuture<Void> flushed = full ? flush() : CompletableFuture.completedFuture(null);

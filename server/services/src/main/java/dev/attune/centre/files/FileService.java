@@ -200,19 +200,12 @@ public final class FileService {
         });
     }
 
-    /**
-     * A file with its secrets encrypted with the current key.
-     *
-     * @param base the release that the content was made from
-     */
-    public record Reencrypted(Coordinate file, long base, Bytes content) {}
-
     /** Passes what {@link #rotate} would release to {@code sink}, one file at a time, and writes nothing. */
     public CompletableFuture<Void> planRotation(
             Principal caller,
             String environment,
             String application,
-            Function<Reencrypted, CompletableFuture<Void>> sink) {
+            Function<ReencryptedFile, CompletableFuture<Void>> sink) {
         caller.require(List.of(Verb.ADMIN), environment, application, "");
 
         return list(caller, environment, application, ReadLevel.LINEARIZABLE).thenCompose(listing -> {
@@ -226,7 +219,8 @@ public final class FileService {
                                         Bytes content = secrets.reencrypt(each.file(), current.text());
                                         return content.equals(current.text())
                                                 ? CompletableFuture.<Void>completedFuture(null)
-                                                : sink.apply(new Reencrypted(each.file(), current.number(), content));
+                                                : sink.apply(
+                                                        new ReencryptedFile(each.file(), current.number(), content));
                                     },
                                     writes.workers());
             return chain;

@@ -40,7 +40,7 @@ record Network(byte[] address, int prefix) {
     }
 
     private static byte[] four(String text) {
-        String[] parts = text.split("\\.", -1);
+        String[] parts = text.split("\\.", 5);
         if (parts.length != 4) throw bad(text);
         byte[] address = new byte[4];
         for (int i = 0; i < 4; i++) address[i] = (byte) number(parts[i], 10, 255, text);
@@ -60,7 +60,7 @@ record Network(byte[] address, int prefix) {
     }
 
     private static String[] groups(String text) {
-        return text.isEmpty() ? new String[0] : text.split(":", -1);
+        return text.isEmpty() ? new String[0] : text.split(":", 9);
     }
 
     private static void put(byte[] address, int group, String hex, String text) {

@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 /** Estimates the size of a compiled RE2 pattern. RE2 expands counted repetitions, so a short pattern can take gigabytes. */
 public final class RegexSize {
     private static final long SATURATED = Integer.MAX_VALUE;
+    // RE2/J compiles groups recursively.
+    private static final int DEPTH_MAX = 100;
     // A repetition after empty quotations or flags applies to what precedes them.
     private static final Pattern TRANSPARENT = Pattern.compile("[*+?]|\\\\Q\\\\E|\\(\\?[-a-zA-Z]*+\\)");
     // A quotation, an escape, a character class, a counted repetition, or any other character.
@@ -26,7 +28,7 @@ public final class RegexSize {
 
     private RegexSize() {}
 
-    /** Returns about how many instructions the pattern compiles to. The pattern need not be valid. An endless compilation exceeds every limit. */
+    /** Returns about how many instructions the pattern compiles to. The pattern need not be valid. Endless compilation and very deep nesting exceed every limit. */
     public static long estimate(String pattern) {
         if (compilesEndlessly(pattern)) return SATURATED;
         Deque<Long> groupStarts = new ArrayDeque<>();
@@ -42,6 +44,7 @@ public final class RegexSize {
             } else if (TRANSPARENT.matcher(text).matches()) {
                 total++;
             } else if (text.equals("(")) {
+                if (groupStarts.size() == DEPTH_MAX) return SATURATED;
                 groupStarts.push(total++);
             } else if (text.equals(")") && !groupStarts.isEmpty()) {
                 operand = ++total - groupStarts.pop();

@@ -1,6 +1,5 @@
 package dev.attune.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -32,24 +31,21 @@ import java.util.function.Consumer;
  * unknown properties, nothing after the value. Safe for all threads.
  */
 public final class Json {
-    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(64)
-                            .maxStringLength(Route.BODY_BYTES_CAP * 2)
-                            .maxNumberLength(100)
-                            .maxNameLength(4096)
-                            .maxTokenCount(200_000)
-                            .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    // Names come from callers; interning them would fill a table that is never emptied.
-                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                    .build())
+    private static final JsonMapper MAPPER = JsonMapper.builder(new BodyJsonFactory(StreamReadConstraints.builder()
+                    .maxNestingDepth(64)
+                    .maxStringLength(Route.BODY_BYTES_CAP * 2)
+                    .maxNumberLength(100)
+                    .maxNameLength(4096)
+                    .maxTokenCount(200_000)
+                    .build()))
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .build();
 
-    private static final JsonMapper EXACT_TYPES = JsonMapper.builder()
+    private static final JsonMapper EXACT_TYPES = JsonMapper.builder(
+                    new BodyJsonFactory(StreamReadConstraints.defaults()))
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .withCoercionConfig(LogicalType.Textual, refuse(CoercionInputShape.Float, CoercionInputShape.Boolean))
             .withCoercionConfig(

@@ -62,6 +62,12 @@ final class DocumentEditor {
         editor.path = names;
     }
 
+    /** Replaces the default limit, which is the size limit of a file. */
+    DocumentEditor useOutput(EditOutput output) {
+        editor.output = output;
+        return this;
+    }
+
     boolean hasTypes() {
         return hasTypes(file.format());
     }
@@ -218,10 +224,12 @@ final class DocumentEditor {
     }
 
     private Document parse(String key, String changed) {
-        return parse(
-                file,
-                key,
-                decoded.encoded(Splice.replace(file.text(), part.start(), part.end(), changed.replace("\n", lineEnd))));
+        // Content that is already too large may still shrink.
+        if (changed.length() > editor.text.length()) editor.output.requireSize(changed.length());
+        Bytes content =
+                decoded.encoded(Splice.replace(file.text(), part.start(), part.end(), changed.replace("\n", lineEnd)));
+        if (content.size() > file.bytes().size()) editor.output.requireSize(content.size());
+        return parse(file, key, content);
     }
 
     /** Parses the content that an edit of a key gives a file. */

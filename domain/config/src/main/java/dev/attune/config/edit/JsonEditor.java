@@ -4,19 +4,20 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.attune.config.format.JsonComments;
+import dev.attune.config.record.JsonFactories;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
 /** Edits JSON, with or without comments. */
 final class JsonEditor extends KeyEditor {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactories.builder().build();
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
     private final InlineSyntax syntax;
 
     JsonEditor(String text) {
         super(text);
-        syntax = new InlineSyntax(text, name -> Splice.quoted(name) + ": ");
+        syntax = new InlineSyntax(text, name -> output.quote(name) + ": ");
         try (JsonParser parser = FACTORY.createParser(JsonComments.blank(text).toCharArray())) {
             parser.nextToken();
             scan(parser, root);
@@ -73,7 +74,7 @@ final class JsonEditor extends KeyEditor {
         return syntax.remove(findOutermost(node, syntax::isBare));
     }
 
-    private static String spell(String value, LiteralType type) {
-        return type == LiteralType.STRING ? Splice.quoted(value) : value;
+    private String spell(String value, LiteralType type) {
+        return type == LiteralType.STRING ? output.quote(value) : value;
     }
 }

@@ -7,7 +7,6 @@ import dev.attune.config.format.Documents;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.config.Release;
 import dev.attune.model.text.TextFile;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +44,7 @@ public final class JsonMembers {
         boolean uniform = file.text().replace(decoded.lineEnd(), "").chars().noneMatch(c -> c == '\n' || c == '\r');
         String lineEnd = uniform ? decoded.lineEnd() : "\n";
         String edited = splice(file.text().replace(lineEnd, "\n"), path, json);
+        EditOutput.FILE.requireSize(edited.length());
         Document result = file.withContent(decoded.encoded(edited.replace("\n", lineEnd)));
         if (!result.tree().equals(expected)) throw new NotEditableException(key, "cannot be edited alone");
         return result;
@@ -61,27 +61,26 @@ public final class JsonMembers {
         InlineSyntax syntax = new InlineSyntax(text, UnaryOperator.identity());
         Optional<SourceNode> member = find(text, path);
         if (json == null) return syntax.remove(member.orElseThrow());
-        String value = String.join("\n", json.strip().lines().toList());
+        String value = json.strip().replace("\r\n", "\n").replace('\r', '\n');
         if (member.isPresent()) return Splice.replace(text, member.get().start, member.get().end, value);
 
         SourceNode parent = find(text, path.subList(0, path.size() - 1)).orElseThrow();
         boolean first = parent.children.isEmpty();
-        String newLine = "\n"
-                + (first
-                        ? Splice.indent(text, parent.start) + "  "
-                        : Splice.indent(text, parent.lastChild().entryStart));
-        if (value.lines().count() * newLine.length() > Release.TEXT_BYTES_MAX)
-            throw new AttuneException(ErrorCode.TOO_LARGE, "json: too large once it is indented");
-        String entry = Splice.quoted(path.get(path.size() - 1)) + ": " + value.replace("\n", newLine);
-        return syntax.appendEntry(parent, first ? newLine + entry : entry);
+        String indent =
+                first ? Splice.indent(text, parent.start) + "  " : Splice.indent(text, parent.lastChild().entryStart);
+        String entry = EditOutput.FILE.quote(path.get(path.size() - 1)) + ": " + EditOutput.FILE.indent(value, indent);
+        return syntax.appendEntry(parent, first ? "\n" + indent + entry : entry);
     }
 
     private static Optional<SourceNode> find(String text, List<String> path) {
         Optional<SourceNode> node = Optional.of(new JsonEditor(text).root);
         for (String name : path)
-            node = node.flatMap(parent -> parent.children.stream()
-                    .filter(child -> child.key.equals(Splice.join(parent.key, name)))
-                    .findFirst());
+            node = node.flatMap(parent -> {
+                String key = Splice.join(parent.key, name);
+                return parent.children.stream()
+                        .filter(child -> child.key.equals(key))
+                        .findFirst();
+            });
         return node;
     }
 }

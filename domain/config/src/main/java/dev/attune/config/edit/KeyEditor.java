@@ -29,6 +29,9 @@ abstract class KeyEditor {
     /** The names of the key that is added; empty to split that key at its dots. */
     List<String> path = List.of();
 
+    /** Escapes and indents new content within a size limit. */
+    EditOutput output = EditOutput.FILE;
+
     private final Map<String, SourceNode> byKey = new LinkedHashMap<>();
     // Maps, lists and overridden lines have nodes too, so the limits on keys do not limit the nodes.
     private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Locating the keys", 4);

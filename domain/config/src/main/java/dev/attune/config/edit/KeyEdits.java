@@ -51,7 +51,8 @@ public final class KeyEdits {
      * Returns the file after an edit. A new key is added after its siblings, and a missing document is created.
      *
      * @throws AttuneException {@code NOT_FOUND} if there is no key to remove; {@code FAILED_PRECONDITION} with the reason if
-     *     the key cannot be edited alone; {@code INVALID_ARGUMENT} if the file has no keys or the value lacks the type
+     *     the key cannot be edited alone; {@code INVALID_ARGUMENT} if the file has no keys or the value lacks the type;
+     *     {@code TOO_LARGE} if the file would exceed its size limit
      */
     public static Document apply(Document file, KeyEdit edit) {
         return apply(file, edit, KeyEdits::allowNoOtherKey);
@@ -66,6 +67,7 @@ public final class KeyEdits {
         requireKeys(file);
         String value = edit.value();
         if (value == null) return removeFromScope(file, edit);
+        EditOutput.FILE.requireSize(value.length());
         int index = selectDocument(file, edit.key(), edit.profile());
         if (index < 0) return addDocument(file, edit);
         DocumentEditor editor = new DocumentEditor(file, index, mayFollow);

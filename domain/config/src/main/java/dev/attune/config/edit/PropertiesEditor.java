@@ -98,24 +98,19 @@ final class PropertiesEditor extends KeyEditor {
         node.end = valueEnd;
     }
 
-    private static String escaped(String text, boolean isKey) {
-        StringBuilder out = new StringBuilder(text.length() + 8);
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                case '\f' -> out.append("\\f");
-                case ' ' -> out.append(isKey || i == 0 ? "\\ " : " ");
-                case '=', ':', '#', '!' -> out.append(isKey ? "\\" : "").append(c);
-                // As they are, these would pass for signs of another encoding.
-                case '\0' -> out.append("\\u0000");
-                case '\uFEFF' -> out.append("\\uFEFF");
-                default -> out.append(c);
-            }
-        }
-        return out.toString();
+    private String escaped(String raw, boolean isKey) {
+        return output.escape(raw, (c, i) -> switch (c) {
+            case '\\' -> "\\\\";
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            case '\f' -> "\\f";
+            case ' ' -> isKey || i == 0 ? "\\ " : null;
+            case '=', ':', '#', '!' -> isKey ? "\\" + c : null;
+            // As they are, these would pass for signs of another encoding.
+            case '\0' -> "\\u0000";
+            case '\uFEFF' -> "\\uFEFF";
+            default -> null;
+        });
     }
 }

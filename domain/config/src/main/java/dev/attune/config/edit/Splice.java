@@ -1,7 +1,5 @@
 package dev.attune.config.edit;
 
-import java.util.Locale;
-
 /** Operations on texts and flattened keys that the editors share. */
 final class Splice {
     private Splice() {}
@@ -98,26 +96,5 @@ final class Splice {
 
     static boolean isIndex(String name) {
         return name.matches("\\[[0-9]{1,9}]");
-    }
-
-    /** A string with double quotes that JSON, YAML and TOML read alike. */
-    static String quoted(String value) {
-        StringBuilder out = new StringBuilder(value.length() + 2).append('"');
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    if (Character.isISOControl(c) || c == 0x2028 || c == 0x2029 || c >= 0xfffe)
-                        out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-                    else out.append(c);
-                }
-            }
-        }
-        return out.append('"').toString();
     }
 }

@@ -168,7 +168,7 @@ final class TomlEditor extends KeyEditor {
 
     private String spellPair(List<String> names, String literal) {
         int dotted = names.indexOf("[0]") > 0 ? names.indexOf("[0]") : names.size();
-        return names.subList(0, dotted).stream().map(TomlEditor::spellName).collect(Collectors.joining(".")) + " = "
+        return names.subList(0, dotted).stream().map(this::spellName).collect(Collectors.joining(".")) + " = "
                 + syntax.nest(names.subList(dotted, names.size()), literal) + "\n";
     }
 
@@ -178,11 +178,11 @@ final class TomlEditor extends KeyEditor {
         return top.requireParent().inline ? syntax.remove(top) : Splice.removeLines(text, top.entryStart, top.end);
     }
 
-    private static String spellName(String name) {
-        return BARE_NAME.matcher(name).matches() ? name : Splice.quoted(name);
+    private String spellName(String name) {
+        return BARE_NAME.matcher(name).matches() ? name : output.quote(name);
     }
 
-    private static String spell(String value, LiteralType type) {
-        return type == LiteralType.STRING ? Splice.quoted(value) : value;
+    private String spell(String value, LiteralType type) {
+        return type == LiteralType.STRING ? output.quote(value) : value;
     }
 }

@@ -32,6 +32,7 @@ final class ValueRewriter {
     // An alias may take the new value of a key that had the same old value.
     private final Map<String, Set<String>> newByOld = new LinkedHashMap<>();
     private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Replacing the values", 6);
+    private final EditOutput output = EditOutput.limitBy(memory);
 
     private record DocumentKey(int document, String name) {
 
@@ -65,6 +66,7 @@ final class ValueRewriter {
                             (other, now) -> now.equals(each.getValue())
                                     && Objects.equals(
                                             key.findValue(file), new DocumentKey(key.document, other).findValue(file)))
+                    .useOutput(output)
                     .set(key.name, each.getValue(), LiteralType.STRING);
         }
         return result.bytes();
@@ -102,7 +104,10 @@ final class ValueRewriter {
             String value = change.apply(each.getKey(), old);
             if (value.equals(old)) continue;
             memory.count(value.length());
-            if (editor == null) editor = KeyEditor.create(file.format(), text);
+            if (editor == null) {
+                editor = KeyEditor.create(file.format(), text);
+                editor.output = output;
+            }
             SourceNode node = editor.findOrigin(key.name);
             if (node == null) {
                 untraced.put(key, value);
@@ -113,8 +118,7 @@ final class ValueRewriter {
             LiteralType type =
                     quoted || !DocumentEditor.hasTypes(file.format()) ? LiteralType.STRING : LiteralType.infer(value);
             TextEdit replacement = fitEncoding(editor.replace(node, value, type));
-            // The content is copied into its document, and then into the file.
-            memory.count(3L * replacement.content().length());
+            memory.count(EditOutput.COPIES * replacement.content().length());
             planned.add(replacement);
             NewValue wanted = new NewValue(value, type);
             byNode.put(node, wanted);
@@ -133,7 +137,7 @@ final class ValueRewriter {
         } catch (UnreadableTextException e) {
             // The longest reference for one char is "&#65533;".
             memory.count(8L * edit.content().length());
-            return new TextEdit(edit.from(), edit.to(), XmlEditor.escapeToAscii(edit.content()));
+            return new TextEdit(edit.from(), edit.to(), XmlEditor.escapeToAscii(edit.content(), output));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Edits XML. The value of an element is its content, and the value of an attribute is the text between its quotes. */
 final class XmlEditor extends KeyEditor {
@@ -196,26 +197,38 @@ final class XmlEditor extends KeyEditor {
     }
 
     /** Returns the content of a replacement with character references, which a CDATA section cannot contain. */
-    static String escapeToAscii(String content) {
+    static String escapeToAscii(String content, EditOutput output) {
         String escaped = content.startsWith("<![CDATA[")
-                ? escape(content.substring("<![CDATA[".length(), content.length() - "]]>".length()))
+                ? output.escape(
+                        content.substring("<![CDATA[".length(), content.length() - "]]>".length()),
+                        (c, i) -> findReference(c))
                 : content;
         StringBuilder result = new StringBuilder();
         escaped.codePoints().forEach(c -> result.append(c < 128 ? Character.toString(c) : "&#" + c + ";"));
         return result.toString();
     }
 
-    private static String escape(String value) {
-        return value.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\r", "&#13;");
+    private static @Nullable String findReference(char c) {
+        return switch (c) {
+            case '&' -> "&amp;";
+            case '<' -> "&lt;";
+            case '>' -> "&gt;";
+            case '\r' -> "&#13;";
+            default -> null;
+        };
     }
 
-    private static String escapeAttribute(String value, char quote) {
-        return escape(value)
-                .replace(String.valueOf(quote), quote == '"' ? "&quot;" : "&apos;")
-                .replace("\n", "&#10;")
-                .replace("\t", "&#9;");
+    private String escape(String value) {
+        return output.escape(value, (c, i) -> findReference(c));
+    }
+
+    private String escapeAttribute(String value, char quote) {
+        return output.escape(value, (c, i) -> switch (c) {
+            case '"' -> c == quote ? "&quot;" : null;
+            case '\'' -> c == quote ? "&apos;" : null;
+            case '\n' -> "&#10;";
+            case '\t' -> "&#9;";
+            default -> findReference(c);
+        });
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.events.AliasEvent;
@@ -185,8 +184,9 @@ final class YamlEditor extends KeyEditor {
 
     private String spellLike(SourceNode old, String value, LiteralType type) {
         if (type != LiteralType.STRING) return value;
-        if (text.startsWith("'", old.start) && isPrintable(value)) return "'" + value.replace("'", "''") + "'";
-        if (text.startsWith("\"", old.start)) return Splice.quoted(value);
+        if (text.startsWith("'", old.start) && isPrintable(value))
+            return "'" + output.escape(value, (c, i) -> c == '\'' ? "''" : null) + "'";
+        if (text.startsWith("\"", old.start)) return output.quote(value);
         return Tag.STR.equals(tags.get(old)) && PLAIN.matcher(value).matches() ? value : spell(value, type);
     }
 
@@ -204,9 +204,7 @@ final class YamlEditor extends KeyEditor {
         String indent = Splice.indent(text, firstContent);
         return (value.endsWith("\n") ? "|" : "|-")
                 + comment
-                + value.lines()
-                        .map(line -> line.isEmpty() ? "\n" : "\n" + indent + line)
-                        .collect(Collectors.joining());
+                + output.indent("\n" + (value.endsWith("\n") ? value.substring(0, value.length() - 1) : value), indent);
     }
 
     private static boolean isPrintable(String value) {
@@ -220,14 +218,14 @@ final class YamlEditor extends KeyEditor {
     private String spell(String value, LiteralType type) {
         boolean plain =
                 type != LiteralType.STRING || (PLAIN.matcher(value).matches() && classify(value) == LiteralType.STRING);
-        return plain ? value : Splice.quoted(value);
+        return plain ? value : output.quote(value);
     }
 
     private String spellName(String name) {
         if (Splice.isIndex(name)) return name.substring(1, name.length() - 1);
         return name.matches("[A-Za-z_][A-Za-z0-9_./-]*") && classify(name) == LiteralType.STRING
                 ? name
-                : Splice.quoted(name);
+                : output.quote(name);
     }
 
     @Override
@@ -272,14 +270,15 @@ final class YamlEditor extends KeyEditor {
     }
 
     private String spellLines(List<String> names, int column, String literal, boolean inList) {
-        StringBuilder lines = new StringBuilder(" ".repeat(column));
+        StringBuilder lines = new StringBuilder();
         for (int i = 0; i < names.size(); i++) {
             if (i == 0 ? inList : Splice.isIndex(names.get(i))) lines.append("- ");
             else
                 lines.append(spellName(names.get(i)))
-                        .append(i + 1 == names.size() ? ": " : ":\n" + " ".repeat(column + 2 * i + 2));
+                        .append(i + 1 == names.size() ? ": " : ":\n" + " ".repeat(2 * i + 2));
         }
-        return lines.append(literal).append('\n').toString();
+        String indent = " ".repeat(column);
+        return indent + output.indent(lines.toString(), indent) + literal + "\n";
     }
 
     @Override

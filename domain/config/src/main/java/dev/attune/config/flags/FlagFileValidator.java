@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeType;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.record.JsonFactories;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ public final class FlagFileValidator {
     /** The name of the file that is served as an application's feature flags. */
     public static final String FILE = "flags.json";
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
     private static final String STATE = "state";
     private static final String VARIANTS = "variants";
     private static final String DEFAULT_VARIANT = "defaultVariant";

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import dev.attune.config.record.JsonFactories;
 import dev.attune.model.Bytes;
 import java.io.IOException;
 import java.io.StringReader;
@@ -24,7 +25,7 @@ public final class KeyCounter {
     // Longer tags are left to the parser, which limits their total length.
     private static final int TAG_LENGTH_CHEAP = 1024;
     private static final JsonFactory JSON =
-            JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
+            JsonFactories.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
 
     private KeyCounter() {}
 

@@ -2,9 +2,12 @@ package dev.attune.config.format;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Names characters that look like others or like nothing, where a line that has one could not be read. */
 final class OddCharacters {
+    private static final Pattern LINE = Pattern.compile("(\\V*+)\\R?");
     private static final Map<Character, String> NAMES = Map.of(
             '\u00a0', "a no-break space",
             '\u200b', "a zero-width space",
@@ -20,15 +23,15 @@ final class OddCharacters {
     /** The failure, with the first of them in its line, or else in the line before: YAML notices a missing space one line late. */
     static InvalidDocumentException named(InvalidDocumentException failure, String text) {
         if (failure.line() == 0) return failure;
-        String[] lines = text.split("\\R", failure.line() + 1);
-        if (lines.length < failure.line()) return failure;
         int before = failure.line() - 1;
-        if (lines[before].startsWith("```"))
+        Matcher lines = LINE.matcher(text);
+        for (int i = 0; i < before; i++) if (!lines.find() || lines.end(1) == text.length()) return failure;
+        String previous = before == 0 ? "" : lines.group(1);
+        String line = lines.find() ? lines.group(1) : "";
+        if (line.startsWith("```"))
             return failure.and("this line is a Markdown code fence (expected: only the content)");
-        return first(lines[before])
-                .or(() -> before == 0
-                        ? Optional.empty()
-                        : first(lines[before - 1]).map(found -> "line " + before + ", " + found))
+        return first(line)
+                .or(() -> first(previous).map(found -> "line " + before + ", " + found))
                 .map(failure::and)
                 .orElse(failure);
     }

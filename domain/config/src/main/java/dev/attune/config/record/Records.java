@@ -7,9 +7,12 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.attune.model.Bytes;
 import dev.attune.model.wire.MalformedException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -17,7 +20,8 @@ import java.util.Optional;
  * a newer member wrote are skipped.
  */
 public final class Records {
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    private static final JsonMapper MAPPER = JsonMapper.builder(
+                    JsonFactories.builder().build())
             .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -61,7 +65,10 @@ public final class Records {
      */
     public static <T> T read(Bytes stored, Class<T> type) {
         try {
-            return MAPPER.readValue(stored.unsafeArray(), type);
+            return MAPPER.readValue(
+                    new InputStreamReader(
+                            new ByteArrayInputStream(stored.unsafeArray()), StandardCharsets.UTF_8.newDecoder()),
+                    type);
         } catch (IOException e) {
             throw new MalformedException("record: not a " + type.getSimpleName(), e);
         }

@@ -1,9 +1,10 @@
 package dev.attune.config.schema;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.re2j.PatternSyntaxException;
 import com.networknt.schema.DefaultJsonMetaSchemaFactory;
-import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonMetaSchema;
 import com.networknt.schema.JsonSchemaException;
 import com.networknt.schema.JsonSchemaFactory;
@@ -19,6 +20,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.record.Excerpts;
+import dev.attune.config.record.JsonFactories;
 import dev.attune.config.resolve.Imports;
 import dev.attune.model.Bytes;
 import java.util.Arrays;
@@ -39,6 +41,8 @@ public final class FileSchema {
     private static final int COMPARED_CHARACTERS_MAX = 4 << 20;
     private static final List<String> UNLISTED = List.of("additionalProperties", "unevaluatedProperties");
 
+    private static final ObjectMapper JSON =
+            new ObjectMapper(JsonFactories.builder().build());
     private static final JsonSchemaFactory FACTORY =
             JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012, builder -> builder.schemaLoaders(
                             loaders -> loaders.add(DisallowSchemaLoader.getInstance()))
@@ -81,13 +85,16 @@ public final class FileSchema {
         SchemaBudget.resetMatchSteps();
         try {
             JsonNode node = document.tree();
-            Set<ValidationMessage> problems = META.apply(meta -> meta.validate(document.text(), InputFormat.JSON));
+            JsonNode withDoubles = JSON.readTree(document.text());
+            Set<ValidationMessage> problems = META.apply(meta -> meta.validate(withDoubles));
             if (!problems.isEmpty()) throw invalid("schema", problems);
             FileSchema schema = new FileSchema(node);
             return schema.strict.apply(compiled -> {
                 compiled.initializeValidators();
                 return schema;
             });
+        } catch (JsonProcessingException e) {
+            throw new InvalidDocumentException(0, 0, "schema: Invalid input");
         } catch (JsonSchemaException | PatternSyntaxException | IllegalArgumentException e) {
             throw new InvalidDocumentException(0, 0, "schema: " + firstLine(String.valueOf(e.getMessage())));
         }

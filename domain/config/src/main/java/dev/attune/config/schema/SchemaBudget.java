@@ -16,6 +16,8 @@ final class SchemaBudget {
     private static final int KEYWORD_BYTES = 400;
     private static final int SUBSCHEMA_BYTES = 250;
     private static final int INSTRUCTION_BYTES = 80;
+    // A Unicode class is one instruction with a table of several kilobytes.
+    private static final int CLASS_COST_BYTES = 20;
     private static final ThreadLocal<Long> USED = ThreadLocal.withInitial(() -> 0L);
 
     private static final int MATCH_STEPS_MAX = 200_000_000;
@@ -49,7 +51,9 @@ final class SchemaBudget {
     /** Compiles a pattern that counts its worst case before each match: every instruction runs for every character. */
     static RegularExpression compilePattern(String regex) {
         long size = RegexSize.estimate(regex);
-        count(KEYWORD_BYTES + INSTRUCTION_BYTES * size);
+        count(KEYWORD_BYTES
+                + INSTRUCTION_BYTES * size
+                + CLASS_COST_BYTES * (RegexSize.estimateCompileCost(regex) - size));
         Pattern pattern = Pattern.compile(regex);
         long stepsEach = 2 + (LENGTH_CHECK.matches(regex) ? 1 : size);
         return value -> {

@@ -2,6 +2,8 @@ package dev.attune.config.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.AbstractKeyword;
+import com.networknt.schema.AnnotationKeyword;
+import com.networknt.schema.ContentMediaTypeValidator;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.FormatKeyword;
 import com.networknt.schema.JsonMetaSchema;
@@ -63,6 +65,8 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
     static JsonMetaSchema limit(JsonMetaSchema dialect) {
         return JsonMetaSchema.builder(dialect)
                 .keywords(all -> all.replaceAll((name, keyword) -> limit(keyword)))
+                // The default factory retains the name of every unknown keyword.
+                .unknownKeywordFactory((name, context) -> limit(new AnnotationKeyword(name)))
                 .formatKeywordFactory(formats -> new FormatKeyword(formats) {
                     @Override
                     public JsonValidator newValidator(
@@ -97,6 +101,9 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
                     throws Exception {
                 SchemaBudget.countKeyword(node);
                 JsonValidator validator = keyword.newValidator(location, path, node, parent, context);
+                if (validator instanceof ContentMediaTypeValidator
+                        && node.asText().equals(EmbeddedJsonValidator.MEDIA_TYPE))
+                    validator = new EmbeddedJsonValidator(location, path, node, parent, context);
                 boolean limited = LIMITED.contains(getValue()) || QUOTING.contains(getValue());
                 return limited || EncryptedValueSkipper.maySkip(getValue(), node)
                         ? new ViolationLimiter(validator, node.size(), limited)

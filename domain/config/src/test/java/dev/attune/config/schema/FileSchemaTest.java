@@ -1,8 +1,12 @@
 package dev.attune.config.schema;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.sym.CharsToNameCanonicalizer;
+import com.networknt.schema.UnknownKeywordFactory;
+import com.networknt.schema.serialization.JsonMapperFactory;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.model.Bytes;
@@ -58,6 +62,53 @@ final class FileSchemaTest {
                 .hasMessageContaining("/l/400")
                 .hasMessageNotContaining("too many");
         assertThatCode(() -> check.accept("199,", "0")).doesNotThrowAnyException();
+    }
+
+    @Test
+    void unicodeClasses_countWithTheirTables() {
+        assertThatThrownBy(() -> schema("{\"pattern\": \"" + "\\\\pL".repeat(30_000) + "\"}"))
+                .hasMessageContaining("/pattern");
+        assertThatCode(() -> schema("{\"pattern\": \"" + "\\\\pL".repeat(100) + "\"}"))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void deeplyNestedPattern_isRefused() {
+        assertThatThrownBy(() -> schema("{\"pattern\": \"" + "(?:".repeat(101) + ")".repeat(101) + "\"}"))
+                .hasMessageContaining("/pattern");
+    }
+
+    @Test
+    void unknownKeywordsAndFieldNames_areNotRetained() {
+        Document document = Document.read("a.schema.json", Bytes.utf8("{\"x-once\": 1}"));
+        FileSchema.of(document);
+        assertThat(document.tree().fieldNames().next())
+                .isNotSameAs(document.withContent(document.bytes())
+                        .tree()
+                        .fieldNames()
+                        .next());
+        assertThat(UnknownKeywordFactory.getInstance())
+                .extracting("keywords")
+                .asString()
+                .doesNotContain("x-once");
+    }
+
+    @Test
+    void embeddedJson_isCheckedWithoutTheSharedMapperOfTheLibrary() {
+        FileSchema schema = schema("{\"$schema\": \"http://json-schema.org/draft-07/schema#\", \"properties\": {"
+                + "\"a\": {\"contentMediaType\": \"application/json\"},"
+                + "\"b\": {\"contentMediaType\": \"application/json\", \"contentEncoding\": \"base64\"}}}");
+        schema.check(Document.read("a.properties", Bytes.utf8("a={\"embedded\": 1}\nb=e30=")));
+        for (String text : List.of("a={", "a=\"x", "b=ew==", "b=!"))
+            assertThatThrownBy(() -> schema.check(Document.read("a.properties", Bytes.utf8(text))))
+                    .hasMessageContaining("does not match its schema");
+        assertThat(JsonMapperFactory.getInstance().getFactory())
+                .extracting("_rootCharSymbols")
+                .isInstanceOfSatisfying(CharsToNameCanonicalizer.class, names -> {
+                    int before = names.size();
+                    schema.check(Document.read("a.properties", Bytes.utf8("a={\"another\": 1}")));
+                    assertThat(names.size()).isEqualTo(before);
+                });
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import dev.attune.http.BodyJsonFactory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
@@ -19,15 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class OtlpJson {
     private static final int DEPTH_MAX = 32;
 
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(DEPTH_MAX)
-                    .maxStringLength(1 << 20)
-                    .maxNumberLength(100)
-                    .maxNameLength(256)
-                    .build())
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .build();
+    private static final JsonFactory FACTORY = new BodyJsonFactory(StreamReadConstraints.builder()
+            .maxNestingDepth(DEPTH_MAX)
+            .maxStringLength(1 << 20)
+            .maxNumberLength(100)
+            .maxNameLength(256)
+            .build());
 
     private OtlpJson() {}
 

@@ -2,6 +2,7 @@ package dev.attune.facades.apollo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.config.edit.EditOutput;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Part;
@@ -99,20 +100,18 @@ record ItemNote(String comment, int type) {
     }
 
     private String format(String key, boolean utf8) {
+        EditOutput.FILE.requireSize(comment.length());
         String json = Json.object()
                 .put("key", key)
                 .put("comment", comment)
                 .put("type", type)
                 .toString();
-        StringBuilder line = new StringBuilder(PREFIX).append('{');
-        for (int i = 1; i < json.length(); i++) {
-            char c = json.charAt(i);
-            // A brace could start a secret mark or a placeholder.
-            boolean plain = c != '{' && (c <= '~' || (utf8 && Character.isLetter(c)));
-            if (plain) line.append(c);
-            else line.append("\\u").append(HexFormat.of().toHexDigits(c));
-        }
-        return line.toString();
+        return PREFIX
+                + EditOutput.FILE.escape(json, (c, i) -> {
+                    // A brace could start a secret mark or a placeholder.
+                    boolean plain = i == 0 || (c != '{' && (c <= '~' || (utf8 && Character.isLetter(c))));
+                    return plain ? null : "\\u" + HexFormat.of().toHexDigits(c);
+                });
     }
 
     private static List<Map<String, String>> readKeys(String file, Bytes content) {

@@ -3,7 +3,9 @@ package dev.attune.facades.consul;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.attune.centre.keys.GrpcKeepAliveStream;
+import dev.attune.http.BodyJsonFactory;
 import dev.attune.http.Json;
 import dev.attune.http.Problems;
 import dev.attune.http.Reply;
@@ -18,7 +20,7 @@ import java.util.function.Function;
 
 /** Builds responses and errors in Consul's format. */
 final class ConsulReplies {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = new BodyJsonFactory(StreamReadConstraints.defaults());
 
     private ConsulReplies() {}
 

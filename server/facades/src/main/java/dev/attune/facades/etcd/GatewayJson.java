@@ -1,6 +1,5 @@
 package dev.attune.facades.etcd;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +11,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.util.JsonFormat;
 import dev.attune.access.Permission;
+import dev.attune.http.BodyJsonFactory;
 import dev.attune.http.Reply;
 import dev.attune.http.Route;
 import dev.attune.http.RouteHandler;
@@ -29,11 +29,8 @@ final class GatewayJson {
     private static final int TOKENS_MAX = 200_000;
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
-    private static final ObjectReader DOCUMENTS = new ObjectMapper(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxTokenCount(TOKENS_MAX)
-                            .build())
-                    .build())
+    private static final ObjectReader DOCUMENTS = new ObjectMapper(new BodyJsonFactory(
+                    StreamReadConstraints.builder().maxTokenCount(TOKENS_MAX).build()))
             .readerFor(JsonNode.class);
     private static final Set<String> ALSO_BELOW_KV = Set.of("lease/revoke", "lease/timetolive", "lease/leases");
 

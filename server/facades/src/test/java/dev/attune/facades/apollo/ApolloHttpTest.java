@@ -1,6 +1,7 @@
 package dev.attune.facades.apollo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.centre.files.Edit;
@@ -261,6 +262,12 @@ final class ApolloHttpTest {
                         .text()
                         .toUtf8())
                 .isEqualTo("# by hand\r\ny=2\r\n");
+    }
+
+    @Test
+    void itemNote_thatOutgrowsTheFileWhenEscaped_isRefused() {
+        assertThatThrownBy(() -> new ItemNote("{".repeat(400_000), 0).writeTo("a.properties", Bytes.utf8("a=1"), "a"))
+                .hasMessageContaining("too large after the edit");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.TomlRewriter;
+import dev.attune.config.record.JsonFactories;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** Finds the {@link ClusterFeature}s that a content uses. */
 public final class ContentFeatures {
-    private static final JsonFactory STRICT_JSON = new JsonFactory();
+    private static final JsonFactory STRICT_JSON = JsonFactories.builder().build();
     private static final Pattern COMMENT = Pattern.compile("(?m)(?:^|\\s)#.*");
     private static final Pattern POLICY_FIELD = Pattern.compile(
             "(?<![\\w.-])(?:(?:preset|total|http|absentIsZero|explain|promql|alert)(?:[\"']\\s*+:|\\s*+:\\s)|(?:promql|alert)\\s*+\\()");

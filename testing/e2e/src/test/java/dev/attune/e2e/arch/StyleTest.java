@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -78,6 +79,27 @@ class StyleTest {
             .should()
             .notBeFinal()
             .because("state belongs to an instance that someone constructed");
+
+    @ArchTest
+    static final ArchRule json_parsers_of_a_node_retain_no_field_names = noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                    "dev.attune.cli..", "dev.attune.harness..", "dev.attune.e2e..", "dev.attune.simulator..")
+            .and()
+            .haveNameNotMatching(".*\\.(JsonFactories|BodyJsonFactory)")
+            .should()
+            .callCodeUnitWhere(
+                    DescribedPredicate.describe("a default JSON factory is used", StyleTest::usesDefaultJsonFactory))
+            .because(
+                    "it retains field names across requests; use JsonFactories for text and BodyJsonFactory for bytes");
+
+    private static boolean usesDefaultJsonFactory(JavaCall<?> call) {
+        String target = call.getTarget().getFullName();
+        return target.matches("com\\.fasterxml\\..*JsonFactory(Builder)?\\.(<init>|builder)\\(.*")
+                || target.matches("com\\.fasterxml\\..*\\.(Object|Json)Mapper\\.(<init>|builder)\\(\\)")
+                || target.matches(
+                        "com\\.networknt\\..*(InputFormat|JsonMapperFactory).*|io\\.vertx\\.core\\.json\\..*");
+    }
 
     private static boolean handWritten(JavaClass type) {
         return !type.isAssignableTo("com.google.protobuf.AbstractMessage")

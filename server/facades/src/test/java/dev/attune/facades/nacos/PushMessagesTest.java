@@ -23,7 +23,8 @@ final class PushMessagesTest {
 
         assertThat(made).extracting(PushMessages.PushMessage::id).doesNotHaveDuplicates();
         assertThat(made)
-                .extracting(each -> NacosMessage.read(each.message()).key())
+                .extracting(
+                        each -> NacosMessage.read(each.message(), bytes -> {}).key())
                 .containsExactly(ONE, OTHER, OTHER);
     }
 }

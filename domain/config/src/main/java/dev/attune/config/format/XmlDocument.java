@@ -63,6 +63,7 @@ final class XmlDocument {
     private static Element read(XMLStreamReader reader) throws XMLStreamException {
         List<Element> open = new ArrayList<>();
         int elements = 0;
+        int attributes = 0;
         TreeBudget budget = new TreeBudget();
         Element root = null;
         while (reader.hasNext()) {
@@ -81,6 +82,9 @@ final class XmlDocument {
                 Element element = new Element(reader.getLocalName(), place);
                 for (int i = 0; i < reader.getAttributeCount(); i++)
                     element.attributes.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
+                // Each attribute becomes a key.
+                attributes += element.attributes.size();
+                if (attributes > FlatKeys.KEYS_MAX) throw FlatKeys.tooMany(place);
                 if (root == null) root = element;
                 else open.get(open.size() - 1).children.add(element);
                 open.add(element);

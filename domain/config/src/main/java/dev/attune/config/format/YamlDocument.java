@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
  */
 final class YamlDocument {
     private static final int CODE_POINTS_MAX = 16 << 20;
+    private static final int MERGED_ENTRY_BYTES = 120;
     private static final Pattern MISTYPED_KEY = Pattern.compile("[^\\s:=：＝]++\\s*+(?:[=：＝]|:(?!//))");
 
     // Only asked, never taught after this: safe for all threads.
@@ -42,6 +44,7 @@ final class YamlDocument {
 
     private final FlatKeys keys;
     private final TreeBudget budget = new TreeBudget();
+    private final DerivedMemoryLimit merges = new DerivedMemoryLimit("Merging the maps", 8);
     private final Function<ScalarNode, String> spelling;
     // Bounds the work of aliases of aliases, which FlatKeys alone would only see at the leaves.
     private int visitsLeft = 1_000_000;
@@ -113,7 +116,7 @@ final class YamlDocument {
         JsonNodeFactory nodes = JsonNodeFactory.instance;
         if (node instanceof MappingNode mapping) {
             ObjectNode object = nodes.objectNode();
-            entries(mapping, depth).forEach((name, value) -> object.set(value.name, tree(value.node, depth + 1)));
+            forEachEntry(mapping, depth, (name, value) -> object.set(value.name, tree(value.node, depth + 1)));
             return object;
         }
         if (node instanceof SequenceNode sequence) {
@@ -158,7 +161,7 @@ final class YamlDocument {
     private void node(Node node, String path, int depth) {
         visit(node, depth);
         if (node instanceof MappingNode mapping) {
-            entries(mapping, depth).forEach((name, value) -> {
+            forEachEntry(mapping, depth, (name, value) -> {
                 TextPosition place = alias == null ? place(value.mark) : alias;
                 below(value.node, value.mark, FlatKeys.child(path, name, place), depth);
             });
@@ -187,8 +190,8 @@ final class YamlDocument {
     /** An entry with its name as written and where that stands. */
     private record Entry(String name, Node node, Mark mark) {}
 
-    /** The mapping's own entries in order, then those merged in that it does not have. */
-    private Map<String, Entry> entries(MappingNode mapping, int depth) {
+    /** Visits the mapping's own entries in order, then those merged in that it does not have. */
+    private void forEachEntry(MappingNode mapping, int depth, BiConsumer<String, Entry> visitor) {
         Map<String, Entry> own = new LinkedHashMap<>();
         Map<String, Entry> merged = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
@@ -206,15 +209,18 @@ final class YamlDocument {
             if (first != null) throw FlatKeys.twice(key, place(first.mark), place(name.getStartMark()));
         }
         merged.forEach(own::putIfAbsent);
-        return own;
+        own.forEach(visitor);
+        for (String key : merged.keySet()) merges.count(-((long) MERGED_ENTRY_BYTES + key.length()));
     }
 
     private void merge(Node source, Map<String, Entry> merged, Mark mark, int depth) {
         if (depth > Documents.DEPTH_MAX) throw at(source).invalid("nesting: deeper than " + Documents.DEPTH_MAX);
         if (source instanceof MappingNode mapping) {
             // Of several merged maps the first that has a key wins.
-            entries(mapping, depth)
-                    .forEach((key, entry) -> merged.putIfAbsent(key, new Entry(entry.name, entry.node, mark)));
+            forEachEntry(mapping, depth, (key, entry) -> {
+                if (merged.putIfAbsent(key, new Entry(entry.name, entry.node, mark)) == null)
+                    merges.count((long) MERGED_ENTRY_BYTES + key.length());
+            });
         } else if (source instanceof SequenceNode sequence) {
             for (Node each : sequence.getValue()) merge(each, merged, mark, depth + 1);
         } else {

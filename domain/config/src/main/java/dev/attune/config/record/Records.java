@@ -7,11 +7,10 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.attune.model.Bytes;
 import dev.attune.model.wire.MalformedException;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -66,8 +65,10 @@ public final class Records {
     public static <T> T read(Bytes stored, Class<T> type) {
         try {
             return MAPPER.readValue(
-                    new InputStreamReader(
-                            new ByteArrayInputStream(stored.unsafeArray()), StandardCharsets.UTF_8.newDecoder()),
+                    StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(stored.unsafeArray()))
+                            .toString(),
                     type);
         } catch (IOException e) {
             throw new MalformedException("record: not a " + type.getSimpleName(), e);

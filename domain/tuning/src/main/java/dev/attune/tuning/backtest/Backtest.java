@@ -29,6 +29,7 @@ public final class Backtest {
     /** Most ticks of one run. */
     public static final int TICKS_MAX = 10_000;
 
+    private static final int EXCERPT_LENGTH = 512;
     private static final int CHANGES_TOLD = 200;
 
     private Backtest() {}
@@ -94,7 +95,11 @@ public final class Backtest {
             if (decision.applies()) {
                 Setting to = decision.guards().to();
                 if (changes++ < CHANGES_TOLD)
-                    told.add(new Change(now, current, to, decision.proposal().reason()));
+                    told.add(new Change(
+                            now,
+                            shorten(current),
+                            shorten(to),
+                            shorten(decision.proposal().reason())));
                 current = to;
                 currentFacts = facts.apply(to);
                 if (!decision.proposal().urgent()) budget = budget.at(now).spend();
@@ -117,5 +122,15 @@ public final class Backtest {
             if (fromMillis < 0 || toMillis < fromMillis)
                 throw new IllegalArgumentException("span: " + fromMillis + ".." + toMillis + " (expected: rising)");
         }
+    }
+
+    private static Setting shorten(Setting value) {
+        return value.text().length() <= EXCERPT_LENGTH ? value : Setting.of(shorten(value.text()));
+    }
+
+    private static String shorten(String text) {
+        return text.length() <= EXCERPT_LENGTH
+                ? text
+                : text.substring(0, text.offsetByCodePoints(EXCERPT_LENGTH, -1)) + "…";
     }
 }

@@ -16,6 +16,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -87,11 +88,15 @@ final class Drafts {
         if (change.edits().size() != 1
                 || change.state() == ChangeState.RELEASED
                 || change.state() == ChangeState.REJECTED) return false;
-        // Edits that a rollout has rolled back must not return with the next release.
-        if (change.state() == ChangeState.APPROVED && change.note().startsWith("rollout ")) return false;
+        if (wasRolledBack(change)) return false;
         Coordinate file = change.file(environment, change.edits().get(0));
         return change.id().endsWith(deriveIdSuffix(change.author(), file))
                 || (change.state() == ChangeState.DRAFT && change.message().equals(message(file)));
+    }
+
+    /** Edits that a rollout has rolled back must not return with the next release. */
+    private static boolean wasRolledBack(Change change) {
+        return change.state() == ChangeState.APPROVED && change.note().startsWith("rollout ");
     }
 
     /** Returns what the caller would release. */
@@ -105,7 +110,7 @@ final class Drafts {
         Change change = open.drafts.stream()
                 .filter(each ->
                         each.file(file.environment(), each.edits().get(0)).equals(file))
-                .findFirst()
+                .max(Comparator.comparingLong(Change::createdMillis))
                 .orElse(null);
         if (change != null && change.state() == ChangeState.DRAFT) return readDraft(caller, file, change);
         return released(caller, file)
@@ -275,7 +280,8 @@ final class Drafts {
                 && each.dueMillis() == 0
                 && each.author().equals(caller.name())
                 && each.edits().equals(List.of(edit))
-                && !holdsDraft(file.environment(), each);
+                && !holdsDraft(file.environment(), each)
+                && !wasRolledBack(each);
         return changes.find(caller, file.environment(), same).thenApply(pending -> {
             Optional<Change> attempt = pending.stream()
                     .filter(each -> each.message().equals(message))

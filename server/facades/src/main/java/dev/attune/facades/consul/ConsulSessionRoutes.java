@@ -13,6 +13,7 @@ import dev.attune.http.LiveStreams;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
+import dev.attune.http.memory.MappedList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -110,6 +111,6 @@ final class ConsulSessionRoutes {
     }
 
     private static Reply toReply(List<ActiveSession> sessions) {
-        return Reply.json(200, sessions.stream().map(ActiveSession::toJson).toList());
+        return Reply.json(200, MappedList.of(sessions, ActiveSession::toJson));
     }
 }

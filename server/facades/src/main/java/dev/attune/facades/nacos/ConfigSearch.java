@@ -1,5 +1,6 @@
 package dev.attune.facades.nacos;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Principal;
 import dev.attune.centre.files.FileListing;
@@ -28,6 +29,9 @@ final class ConfigSearch {
 
     private record Candidate(ConfigKey key, Coordinate file, ConfigMetadata metadata) {}
 
+    /** A candidate that has passed the filter. It omits the metadata, which can be large. */
+    private record Match(ConfigKey key, Coordinate file) {}
+
     ConfigSearch(FileService files, Configs configs, MetadataStore metadata) {
         this.files = files;
         this.configs = configs;
@@ -36,7 +40,7 @@ final class ConfigSearch {
 
     /** Returns the number of configurations in an environment. */
     CompletableFuture<Integer> count(Principal caller, String environment) {
-        return list(caller, environment, group -> true).thenApply(List::size);
+        return list(caller, environment, group -> true, each -> true).thenApply(List::size);
     }
 
     /** With {@code search=accurate} names must be equal. Otherwise an asterisk matches any characters. */
@@ -47,33 +51,34 @@ final class ConfigSearch {
         int number = given.number("pageNo", 1);
         int size = given.number("pageSize", given.api() == NacosApi.V3 ? 100 : PAGE_SIZE);
         String environment = configs.places().environment(given.namespace());
-        return list(caller, environment, matcher(given.get(given.api().groupParameter()), blur))
-                .thenApply(all -> all.stream().filter(filter(given, blur)).toList())
+        return list(caller, environment, matcher(given.get(given.api().groupParameter()), blur), filter(given, blur))
                 .thenCompose(found -> filterByContent(caller, found, given.get("config_detail", "configDetail"), blur))
                 .thenCompose(found -> readPage(caller, given.api(), found, number, size));
     }
 
-    private CompletableFuture<List<Candidate>> list(Principal caller, String environment, Predicate<String> group) {
+    private CompletableFuture<List<Match>> list(
+            Principal caller, String environment, Predicate<String> group, Predicate<Candidate> filter) {
         return files.applications(caller, environment, ReadLevel.LINEARIZABLE).thenCompose(applications -> {
             ReadLevel level = ReadLevel.atLeast(applications.revision());
-            List<Candidate> found = new ArrayList<>();
+            List<Match> found = new ArrayList<>();
             return forEach(applications.names().stream().filter(group).toList(), application -> files.list(
                                     caller, environment, application, level)
                             .thenAcceptBoth(
                                     metadata.readAll(caller, environment, application, level),
-                                    (listing, settings) -> collect(listing, settings, found)))
+                                    (listing, settings) -> collect(listing, settings, filter, found)))
                     .thenApply(done -> found);
         });
     }
 
-    private void collect(FileListing listing, Map<String, FileSettings> settings, List<Candidate> found) {
+    private void collect(
+            FileListing listing, Map<String, FileSettings> settings, Predicate<Candidate> filter, List<Match> found) {
         for (FileListing.Entry entry : listing.files()) {
             Coordinate file = entry.file();
             if (!file.cluster().equals(Coordinate.DEFAULT_CLUSTER)) continue;
             ConfigMetadata stored = ConfigMetadata.of(settings.getOrDefault(file.file(), FileSettings.NONE));
             String tenant = configs.places().tenant(file.environment());
-            found.add(
-                    new Candidate(new ConfigKey(stored.dataId(file.file()), file.application(), tenant), file, stored));
+            ConfigKey key = new ConfigKey(stored.dataId(file.file()), file.application(), tenant);
+            if (filter.test(new Candidate(key, file, stored))) found.add(new Match(key, file));
         }
     }
 
@@ -114,11 +119,11 @@ final class ConfigSearch {
         return text.length() - position >= end.length() && text.endsWith(end);
     }
 
-    private CompletableFuture<List<Candidate>> filterByContent(
-            Principal caller, List<Candidate> all, String pattern, boolean blur) {
+    private CompletableFuture<List<Match>> filterByContent(
+            Principal caller, List<Match> all, String pattern, boolean blur) {
         if (pattern.isEmpty()) return CompletableFuture.completedFuture(all);
         Predicate<String> content = matcher(pattern, blur);
-        List<Candidate> found = new ArrayList<>();
+        List<Match> found = new ArrayList<>();
         return forEach(all, each -> configs.inspect(caller, each.file).thenAccept(view -> view.filter(
                                 one -> content.test(one.config().content()))
                         .ifPresent(one -> found.add(each))))
@@ -126,8 +131,8 @@ final class ConfigSearch {
     }
 
     private CompletableFuture<NacosPage> readPage(
-            Principal caller, NacosApi api, List<Candidate> found, int number, int size) {
-        List<Candidate> wanted =
+            Principal caller, NacosApi api, List<Match> found, int number, int size) {
+        List<Match> wanted =
                 found.stream().skip((long) (number - 1) * size).limit(size).toList();
         PageItems items = new PageItems(api);
         return forEach(wanted, each -> configs.inspect(caller, each.file)
@@ -137,6 +142,9 @@ final class ConfigSearch {
 
     /** The items of one page, limited in size. */
     private static final class PageItems {
+        // The name of a field and its tree node.
+        private static final int FIELD_CHARACTERS = 24;
+
         private final NacosApi api;
         private final List<ObjectNode> all = new ArrayList<>();
         private long characters;
@@ -148,7 +156,8 @@ final class ConfigSearch {
         void add(ConfigKey key, ConfigView view) {
             ObjectNode item = view.toJson(api, key);
             if (api == NacosApi.V3) item.remove("content");
-            characters += item.path("content").asText().length();
+            for (JsonNode field : item)
+                characters += FIELD_CHARACTERS + field.asText().length();
             if (characters > ContentListLimit.charactersMax())
                 throw new AttuneException(
                         ErrorCode.TOO_LARGE,

@@ -52,8 +52,16 @@ final class MergedText {
     static String yaml(Map<String, String> keys) {
         StringBuilder text = new StringBuilder();
         if (keys.isEmpty()) return "{}\n";
-        write(text, tree(keys), "");
+        JsonNode tree = tree(keys);
+        ExpansionLimit.forResolvedValues().countText(measureIndentation(tree, 0));
+        write(text, tree, "");
         return text.toString();
+    }
+
+    private static long measureIndentation(JsonNode node, int indent) {
+        long spaces = 0;
+        for (JsonNode each : node) spaces += indent + measureIndentation(each, indent + 2);
+        return spaces;
     }
 
     private static JsonNode tree(Map<String, String> keys) {

@@ -187,6 +187,8 @@ final class DraftsTest {
         store.write(new Command.Mutate(null, Operation.Put.of(Change.key("prod", id), returned.encode())))
                 .join();
 
+        release("").join();
+        assertThat(readReleased()).isEmpty();
         append("b=1\n").join();
         release("next").join();
 

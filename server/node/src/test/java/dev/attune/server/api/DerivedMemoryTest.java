@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.autopilot.tuning.api.TimelineSentences;
 import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.ParseMeter;
@@ -29,6 +30,7 @@ final class DerivedMemoryTest extends SharedNodeFixture {
 
     @BeforeEach
     void install() {
+        memory.heapBytes = new RecordingMemory().heapBytes;
         ParseMeter.install(memory);
     }
 
@@ -105,6 +107,37 @@ final class DerivedMemoryTest extends SharedNodeFixture {
         memory.heapBytes = 128 << 20;
 
         assertThatThrownBy(() -> promotion.apply(selected)).hasMessageContaining("Matching the list elements");
+    }
+
+    @Test
+    void nestedMerges_countTogether_andSiblingsDoNot() {
+        String anchor = IntStream.range(0, 1_000)
+                .mapToObj(i -> "k" + i + ": 1")
+                .collect(Collectors.joining(", ", "big: &b {", "}\n"));
+        memory.heapBytes = 16 << 20;
+
+        assertThat(parse(anchor + "a: [" + "{<<: *b},".repeat(25) + "1]").keys())
+                .hasSize(26_001);
+        assertThatThrownBy(() -> parse(anchor + "a: " + "{<<: *b, x: ".repeat(25) + "1" + "}".repeat(25)))
+                .hasMessageContaining("Merging the maps");
+    }
+
+    @Test
+    void tooManyXmlAttributes_stopTheParser() {
+        String unclosed = "<r>" + "<e a='' b='' c='' d=''/>".repeat(13_000);
+
+        assertThatThrownBy(() -> Document.read("a.xml", Bytes.utf8(unclosed)))
+                .hasMessageContaining("keys: more than 50000");
+    }
+
+    @Test
+    void decisionsOfATimeline_areTruncatedAndLimited() {
+        memory.heapBytes = 100_000;
+        TimelineSentences sentences = new TimelineSentences();
+
+        assertThat(sentences.retain("x".repeat(LENGTH))).hasSize(4_096).endsWith("…");
+        assertThatThrownBy(() -> sentences.retain("x".repeat(LENGTH)))
+                .hasMessageContaining("decisions of this timeline");
     }
 
     private long readSettingsBytes() throws Exception {

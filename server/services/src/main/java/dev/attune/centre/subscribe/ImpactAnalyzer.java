@@ -20,6 +20,9 @@ import java.util.concurrent.Executor;
 
 /** Which instances a file reaches: directly, or by way of what imports it. */
 public final class ImpactAnalyzer {
+    // With many canary rules, every instance can have its own selection.
+    private static final int CACHE_BYTES = 2 << 20;
+
     private static final int GUARANTEED_PERCENT = 25;
 
     private final Keyspace keyspace;
@@ -70,10 +73,19 @@ public final class ImpactAnalyzer {
         ApplicationState state = state(application, read, cache);
         // Instances that look the same way see the same, so a whole fleet is looked at once.
         Map<Looks, Boolean> known = new HashMap<>();
-        return instances.stream()
-                .filter(each -> known.computeIfAbsent(
-                        Looks.of(state, each), looks -> used.stream().anyMatch(file -> touches(state, file, looks))))
-                .toList();
+        List<InstanceRecord> touched = new ArrayList<>();
+        long knownBytes = 0;
+        for (InstanceRecord each : instances) {
+            Looks looks = Looks.of(state, each);
+            if (!known.containsKey(looks)) knownBytes += looks.selection().estimateBytes();
+            if (known.computeIfAbsent(looks, same -> used.stream().anyMatch(file -> touches(state, file, looks))))
+                touched.add(each);
+            if (knownBytes > CACHE_BYTES) {
+                known.clear();
+                knownBytes = 0;
+            }
+        }
+        return touched;
     }
 
     static ApplicationState state(String application, ApplicationReader.Result read, FileCache cache) {

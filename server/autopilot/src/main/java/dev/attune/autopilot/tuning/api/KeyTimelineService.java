@@ -107,19 +107,21 @@ public final class KeyTimelineService {
 
     private CompletableFuture<Void> decided(
             Principal caller, Coordinate file, String key, int limit, List<Line> lines) {
+        TimelineSentences sentences = new TimelineSentences();
         return views.list(caller, file.environment()).thenCompose(apps -> {
             CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
             for (AppPolicies app : apps)
                 for (LoadedPolicy each : app.tuning()) {
                     if (!each.target().equals(file) || !each.spec().keys().contains(key)) continue;
                     chain = chain.thenCompose(done -> views.decisions(each.id(), 0, limit, false))
-                            .thenAccept(shown -> shown.forEach(one -> add(lines, each.id(), one)));
+                            .thenAccept(shown -> shown.forEach(one -> add(lines, each.id(), one, sentences)));
                 }
             return chain;
         });
     }
 
-    private static void add(List<Line> lines, PolicyId id, PolicyQueryService.Shown shown) {
+    private static void add(
+            List<Line> lines, PolicyId id, PolicyQueryService.Shown shown, TimelineSentences sentences) {
         DecisionEntry.Said said = shown.entry().said();
         // What was released stands among the releases.
         if (shown.entry().made().release() == 0)
@@ -127,7 +129,7 @@ public final class KeyTimelineService {
                     shown.entry().atMillis(),
                     said.code().isEmpty() ? said.outcome() : said.code(),
                     id.principal(),
-                    said.sentence(),
+                    sentences.retain(said.sentence()),
                     shown.entry().number()));
         for (OutcomeEntry each : shown.outcomes())
             if (each.release() == 0)
@@ -135,7 +137,7 @@ public final class KeyTimelineService {
                         each.atMillis(),
                         each.what().name(),
                         each.by(),
-                        each.sentence(),
+                        sentences.retain(each.sentence()),
                         shown.entry().number()));
     }
 

@@ -26,18 +26,19 @@ public final class NewestDecisions implements Decisions {
     public CompletableFuture<List<Decided>> newest(Principal caller, String environment, String application) {
         return views.list(caller, environment).thenCompose(apps -> {
             List<Decided> all = new ArrayList<>();
+            TimelineSentences sentences = new TimelineSentences();
             CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
             for (AppPolicies app : apps)
                 for (LoadedPolicy each : app.tuning()) {
                     if (!each.id().application().equals(application)) continue;
                     chain = chain.thenCompose(done -> views.decisions(each.id(), 0, DECISIONS_MAX, false))
-                            .thenAccept(found -> found.forEach(one -> all.add(decided(each, one.entry()))));
+                            .thenAccept(found -> found.forEach(one -> all.add(decided(each, one.entry(), sentences))));
                 }
             return chain.thenApply(done -> all);
         });
     }
 
-    private static Decided decided(LoadedPolicy policy, DecisionEntry entry) {
+    private static Decided decided(LoadedPolicy policy, DecisionEntry entry, TimelineSentences sentences) {
         DecisionEntry.Said said = entry.said();
         return new Decided(
                 policy.id().name(),
@@ -46,7 +47,7 @@ public final class NewestDecisions implements Decisions {
                 policy.target(),
                 said.key(),
                 said.code().isEmpty() ? said.outcome() : said.code(),
-                said.sentence(),
+                sentences.retain(said.sentence()),
                 entry.made().release());
     }
 }

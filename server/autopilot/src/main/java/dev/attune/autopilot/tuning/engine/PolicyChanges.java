@@ -13,11 +13,13 @@ import dev.attune.centre.files.DeclaredValues;
 import dev.attune.centre.files.FileBatch;
 import dev.attune.centre.notify.event.TuningAlert;
 import dev.attune.centre.rollouts.RolloutRequest;
+import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Draft;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.ClimbTick;
@@ -207,7 +209,8 @@ public final class PolicyChanges {
     public void audit(TransactionBuilder transaction, String action, String key, String detail) {
         String target =
                 leadership == null ? at.policy().id().toString() : at.policy().target() + " " + key;
-        transaction.write(services.audit().record(author, action, target, detail));
+        transaction.write(
+                services.audit().record(author, action, target, Excerpts.truncate(detail, Release.MESSAGE_LENGTH_MAX)));
     }
 
     public CompletableFuture<Void> run(TransactionBuilder transaction) {

@@ -14,6 +14,7 @@ final class KeyHistory {
     private static final int[] NONE = new int[0];
     // An older entry: the upper half of its revision, the lower half, its mark.
     private static final int WIDTH = 3;
+    private static final int ARRAY_HEADER_BYTES = 16;
 
     private final Bytes key;
     private long createRevision;
@@ -59,6 +60,11 @@ final class KeyHistory {
     /** Returns the size of the newest value. */
     int valueBytes() {
         return valueBytes;
+    }
+
+    /** Returns the memory of the entries before the last one. */
+    long olderBytes() {
+        return older.length == 0 ? 0 : ARRAY_HEADER_BYTES + (long) Integer.BYTES * older.length;
     }
 
     private boolean isEmpty() {

@@ -30,6 +30,7 @@ final class KeyIndex {
     // Each key once, however often it changes.
     private final Queue<Superseded> superseded = new PriorityQueue<>();
     private long heapBytes;
+    private long historyBytes;
 
     @Nullable KeyHistory get(Bytes key) {
         return byKey.get(key);
@@ -65,7 +66,9 @@ final class KeyIndex {
             heapBytes += KEY_OVERHEAD_BYTES + key.size();
         }
         boolean queued = history.droppableFrom() != KeyHistory.NEVER;
+        historyBytes -= history.olderBytes();
         history.append(revision, sub, create, version, lease, valueBytes);
+        historyBytes += history.olderBytes();
         if (!known || lived != history.live()) {
             if (known) ordered(lived).remove(history);
             ordered(history.live()).add(history);
@@ -91,7 +94,9 @@ final class KeyIndex {
     private void prune(KeyHistory history, long compacted, Dropped dropped) {
         int entries = history.droppable(compacted);
         for (int i = 0; i < entries; i++) dropped.dropped(history.revisionAt(i), history.subAt(i));
+        historyBytes -= history.olderBytes();
         history.dropOldest(entries);
+        historyBytes += history.olderBytes();
         if (history.count() == 0) {
             byKey.remove(history.key());
             heapBytes -= KEY_OVERHEAD_BYTES + history.key().size();
@@ -108,7 +113,13 @@ final class KeyIndex {
         return heapBytes;
     }
 
+    /** Returns the memory of the keys' earlier changes. */
+    long historyBytes() {
+        return historyBytes;
+    }
+
     void clear() {
+        historyBytes = 0;
         heapBytes = 0;
         byKey.clear();
         live.clear();

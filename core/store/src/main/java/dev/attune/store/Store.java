@@ -97,6 +97,11 @@ public final class Store implements AutoCloseable {
         return state.versions().indexBytes();
     }
 
+    /** Returns about how much of the heap the earlier versions of keys take, until they are compacted. */
+    public long historyBytes() {
+        return state.versions().historyBytes();
+    }
+
     /** Returns about how much of the heap the leases and their attachments take. */
     public long leaseBytes() {
         return state.leases().heapBytes();

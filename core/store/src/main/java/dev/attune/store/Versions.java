@@ -54,6 +54,10 @@ final class Versions {
         return forgottenBytes;
     }
 
+    long historyBytes() {
+        return index.historyBytes();
+    }
+
     long indexBytes() {
         return index.heapBytes();
     }
@@ -99,11 +103,19 @@ final class Versions {
         return read(history.revisionAt(entry), history.subAt(entry));
     }
 
-    /** As {@link #at}, but without the value, and without reading it where memory knows the rest. */
+    /** As {@link #at}, but without the value, and without reading it where memory knows the rest. Shares the key of the index. */
     @Nullable KeyValue withoutValueAt(KeyHistory history, long at) {
         if (at < history.modRevision()) {
             KeyValue found = at(history, at);
-            return found == null ? null : found.withoutValue();
+            return found == null
+                    ? null
+                    : new KeyValue(
+                            history.key(),
+                            Bytes.EMPTY,
+                            found.createRevision(),
+                            found.modRevision(),
+                            found.version(),
+                            found.leaseId());
         }
         if (!history.live()) return null;
         return new KeyValue(

@@ -7,8 +7,12 @@ import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonValidator;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.annotation.JsonNodeAnnotation;
+import com.networknt.schema.annotation.JsonNodeAnnotations;
 import com.networknt.schema.result.JsonNodeResults;
+import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.InvalidDocumentException;
+import java.util.Collection;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +24,22 @@ final class BoundedValidationContext extends ExecutionContext {
     private static final int MISMATCHES_MAX = 500_000;
     private static final int STEPS_MAX = 20_000_000;
 
+    private static final long ANNOTATION_BYTES = 250;
+    private static final long NAME_BYTES = 50;
+
     private final JsonNodeResults mismatches;
     private final @Nullable EncryptedValueSkipper skipper;
     private long steps;
+    private final JsonNodeAnnotations annotations = new JsonNodeAnnotations() {
+        private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Checking the schema", 4);
+
+        @Override
+        public void put(JsonNodeAnnotation annotation) {
+            Object value = annotation.getValue();
+            memory.count(ANNOTATION_BYTES + (value instanceof Collection<?> names ? NAME_BYTES * names.size() : 0));
+            super.put(annotation);
+        }
+    };
 
     BoundedValidationContext(JsonSchema schema, boolean usesUnevaluated, JsonNode tree) {
         super(schema.createExecutionContext().getExecutionConfig());
@@ -47,6 +64,11 @@ final class BoundedValidationContext extends ExecutionContext {
     @Override
     public JsonNodeResults getResults() {
         return mismatches;
+    }
+
+    @Override
+    public JsonNodeAnnotations getAnnotations() {
+        return annotations;
     }
 
     /** Evaluates one keyword, as far as encrypted values allow. */

@@ -6,6 +6,7 @@ import com.networknt.schema.JsonSchemaException;
 import com.networknt.schema.regex.RegularExpression;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.model.text.RegexSize;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +16,9 @@ import java.util.function.Supplier;
 final class SchemaBudget {
     private static final int KEYWORD_BYTES = 400;
     private static final int SUBSCHEMA_BYTES = 250;
+    // The keywords whose validators copy their nested values.
+    private static final Set<String> COPYING = Set.of("enum", "dependentRequired", "dependencies");
+    private static final long ELEMENT_BYTES = 64;
     private static final int INSTRUCTION_BYTES = 80;
     // A Unicode class is one instruction with a table of several kilobytes.
     private static final int CLASS_COST_BYTES = 20;
@@ -39,8 +43,19 @@ final class SchemaBudget {
         return USED.get();
     }
 
-    static void countKeyword(JsonNode value) {
-        count(KEYWORD_BYTES + (long) SUBSCHEMA_BYTES * value.size());
+    static void countKeyword(String name, JsonNode value) {
+        count(KEYWORD_BYTES
+                + (long) SUBSCHEMA_BYTES * value.size()
+                + (COPYING.contains(name) ? measureCopy(value) : 0));
+    }
+
+    private static long measureCopy(JsonNode value) {
+        long bytes = value.isBigDecimal()
+                ? ELEMENT_BYTES + NumberLimit.EXPONENT_MAX
+                : ELEMENT_BYTES + 2L * value.asText().length();
+        for (JsonNode each : value) bytes += measureCopy(each);
+        for (var each : value.properties()) bytes += 2L * each.getKey().length();
+        return bytes;
     }
 
     /** Starts the count of pattern matching for one file, with all its profiles. */

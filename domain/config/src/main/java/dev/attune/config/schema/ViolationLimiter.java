@@ -53,6 +53,9 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
             "properties",
             "patternProperties",
             "additionalProperties",
+            "additionalItems",
+            "unevaluatedItems",
+            "unevaluatedProperties",
             "propertyNames",
             "required",
             "dependentRequired",
@@ -60,6 +63,8 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
             "dependencies");
     // The keywords that copy their subschema into each violation.
     private static final Set<String> QUOTING = Set.of("not", "contains");
+    // The keywords that write out the digits of numbers.
+    private static final Set<String> EXPANDING = Set.of("enum", "multipleOf");
 
     /** Returns the same dialect with keywords that limit their violations and count towards the {@link SchemaBudget}. */
     static JsonMetaSchema limit(JsonMetaSchema dialect) {
@@ -99,7 +104,8 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
                     JsonSchema parent,
                     ValidationContext context)
                     throws Exception {
-                SchemaBudget.countKeyword(node);
+                if (EXPANDING.contains(getValue())) NumberLimit.check(node);
+                SchemaBudget.countKeyword(getValue(), node);
                 JsonValidator validator = keyword.newValidator(location, path, node, parent, context);
                 if (validator instanceof ContentMediaTypeValidator
                         && node.asText().equals(EmbeddedJsonValidator.MEDIA_TYPE))
@@ -115,16 +121,27 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
     @Override
     public Set<ValidationMessage> validate(
             ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
+        if (EXPANDING.contains(getKeyword())) return evaluateExpanding(context, node, root, location);
         if (!limited) return evaluate(context, node, root, location);
         Map<String, Object> state = context.getCollectorContext().getCollectorMap();
         int earlier = (Integer) state.getOrDefault(RETAINED, 0);
         countSteps(context, 1L + subschemas + node.size());
         Set<ValidationMessage> found = evaluate(context, node, root, location);
-        if (!found.isEmpty() && QUOTING.contains(getKeyword())) found = dropArguments(context, found);
+        if (!found.isEmpty() && QUOTING.contains(getKeyword())) found = dropArguments(context, found, node);
         if (!found.isEmpty() && earlier + found.size() > RETAINED_MAX)
             found = truncate(found, earlier < RETAINED_MAX ? EXAMPLES : 0);
         state.put(RETAINED, earlier + found.size());
         return found;
+    }
+
+    private Set<ValidationMessage> evaluateExpanding(
+            ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
+        countSteps(context, node.size());
+        NumberLimit.check(node);
+        if (getKeyword().equals("multipleOf")) NumberLimit.checkText(node.asText());
+        Set<ValidationMessage> found = evaluate(context, node, root, location);
+        // The violation of an enum retains its own copy of an array.
+        return node.isArray() ? dropArguments(context, found, node) : found;
     }
 
     private Set<ValidationMessage> evaluate(
@@ -138,7 +155,8 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
         if (context instanceof BoundedValidationContext bounded) bounded.countSteps(steps);
     }
 
-    private static Set<ValidationMessage> dropArguments(ExecutionContext context, Set<ValidationMessage> found) {
+    private static Set<ValidationMessage> dropArguments(
+            ExecutionContext context, Set<ValidationMessage> found, JsonNode node) {
         Set<ValidationMessage> copies = new LinkedHashSet<>();
         for (ValidationMessage each : found) {
             countSteps(context, Arrays.toString(each.getArguments()).length() / CHARACTERS_PER_STEP);
@@ -146,7 +164,7 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
             copies.add(ValidationMessage.builder()
                     .type(each.getType())
                     .instanceLocation(each.getInstanceLocation())
-                    .instanceNode(each.getInstanceNode())
+                    .instanceNode(node)
                     .evaluationPath(each.getEvaluationPath())
                     .messageSupplier(() -> message)
                     .build());

@@ -20,6 +20,7 @@ final class RuleEvaluator {
     static final int STEPS_MAX = 1_000_000;
 
     private static final int CHARACTERS_PER_STEP = 16;
+    private static final int ARRAY_STEPS = 4;
     private static final int NESTING_MAX = 128;
     private static final int COMPARISONS_PER_STEP = 1_024;
 
@@ -36,6 +37,7 @@ final class RuleEvaluator {
      */
     JsonNode evaluate(JsonNode rule, JsonNode data) {
         if (rule.isArray()) {
+            charge(ARRAY_STEPS);
             ArrayNode values = JsonNodeFactory.instance.arrayNode(rule.size());
             for (JsonNode element : rule) values.add(evaluate(element, data));
             return values;

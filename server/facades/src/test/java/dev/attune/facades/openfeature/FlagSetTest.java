@@ -185,6 +185,13 @@ final class FlagSetTest {
     }
 
     @Test
+    void arrayLiterals_countAsSteps() {
+        String rule = "{'some': [[" + "0,".repeat(600) + "0], {'!': [[" + "[],".repeat(600) + "[]]]}]}";
+
+        assertThat(evaluated(shareRule(1, rule), "f0")).contains("steps");
+    }
+
+    @Test
     void stepsOfAllFlags_areLimited() {
         assertThat(shareRule(1_000, "{'!': '@'}").evaluateAll(ADA)).hasSize(1_000);
         assertThatThrownBy(() -> shareRule(4_000, "{'!': '@'}").evaluateAll(ADA))

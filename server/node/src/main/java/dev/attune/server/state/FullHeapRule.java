@@ -11,6 +11,7 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.store.Command;
 import dev.attune.store.Store;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -42,16 +43,28 @@ public final class FullHeapRule {
     /** Refuses with {@code NO_SPACE} what there is no room for. */
     public void check(Command command) {
         if (command instanceof Command.GrantLease) checkLeaseCount();
+        if (command instanceof Command.Mutate write) checkHistory(write.operation());
         if (host.indexBytes() < indexBytesMax || !(command instanceof Command.Mutate mutate)) return;
         // What only deletes is taken with its audit record.
-        if (!FullDiskRule.adds(command) || !host.inspect(store -> createsKey(mutate.operation(), store))) return;
-        if (host.indexBytes() < indexBytesMax + indexBytesMax / RESERVE_DIVISOR && !writesContent(mutate.operation()))
-            return;
+        if (!FullDiskRule.adds(command)
+                || !host.inspect(store -> hasPut(mutate.operation(), put -> !store.isIndexed(put.key())))) return;
+        if (host.indexBytes() < indexBytesMax + indexBytesMax / RESERVE_DIVISOR
+                && !hasPut(mutate.operation(), FullHeapRule::writesContent)) return;
         throw new AttuneException(
                 ErrorCode.NO_SPACE,
                 "the leader's heap has no room for more keys, releases or audit records: their index takes all of its "
                         + (indexBytesMax >> 20)
                         + " MB. Raise ATTUNE_HEAP on one node after another, or retain fewer releases and audit records and compact");
+    }
+
+    /** Retention limits revisions, but one revision can overwrite thousands of keys. */
+    private void checkHistory(Operation operation) {
+        long max = Math.max(indexBytesMax / 8, Math.min(indexBytesMax / 2, indexBytesMax - host.indexBytes()));
+        if (host.historyBytes() >= max && hasPut(operation, put -> !SystemKeys.isSystem(put.key())))
+            throw new AttuneException(
+                    ErrorCode.NO_SPACE,
+                    "The leader's heap has no room for more history of raw keys (limit: " + max
+                            + " bytes). Run attune cluster compact, retain less history, or raise ATTUNE_HEAP.");
     }
 
     private void checkLeaseCount() {
@@ -64,19 +77,16 @@ public final class FullHeapRule {
     }
 
     /** Returns whether the operation writes a raw key, or a release that is not a rollback. */
-    private static boolean writesContent(Operation operation) {
-        if (operation instanceof Operation.Txn txn)
-            return Stream.of(txn.then(), txn.otherwise()).flatMap(List::stream).anyMatch(FullHeapRule::writesContent);
-        if (!(operation instanceof Operation.Put put)) return false;
+    private static boolean writesContent(Operation.Put put) {
         if (!SystemKeys.isSystem(put.key())) return true;
         return FileKeys.all().contains(put.key())
                 && !FileKeys.parse(put.key()).isPointer()
                 && ConfigCodec.readRelease(new Decoder(put.value()), 1).kind() != ReleaseKind.ROLLBACK;
     }
 
-    private static boolean createsKey(Operation operation, Store store) {
-        if (operation instanceof Operation.Put put) return !store.isIndexed(put.key());
+    private static boolean hasPut(Operation operation, Predicate<Operation.Put> matches) {
+        if (operation instanceof Operation.Put put) return matches.test(put);
         if (!(operation instanceof Operation.Txn txn)) return false;
-        return Stream.of(txn.then(), txn.otherwise()).flatMap(List::stream).anyMatch(each -> createsKey(each, store));
+        return Stream.of(txn.then(), txn.otherwise()).flatMap(List::stream).anyMatch(each -> hasPut(each, matches));
     }
 }

@@ -40,8 +40,10 @@ public final class StateHost implements StateMachine, AutoCloseable {
     private volatile long indexBytes;
     private volatile long requestIndexBytes;
     private volatile long leaseBytes;
+    private volatile long historyBytes;
     private volatile boolean leading;
-    private final MemoryBudget memory = MemoryBudget.ofHeap(() -> indexBytes + requestIndexBytes + leaseBytes);
+    private final MemoryBudget memory =
+            MemoryBudget.ofHeap(() -> indexBytes + requestIndexBytes + leaseBytes + historyBytes);
 
     /** Takes ownership of the store. */
     public StateHost(Store store) {
@@ -56,6 +58,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         indexBytes = store.indexBytes();
         requestIndexBytes = store.requestIndexBytes();
         leaseBytes = store.leaseBytes();
+        historyBytes = store.historyBytes();
     }
 
     /** Hears of what happens to the state. Called on an engine thread: must not block. */
@@ -165,6 +168,10 @@ public final class StateHost implements StateMachine, AutoCloseable {
     /** About how much of the heap the index of keys takes. */
     public long indexBytes() {
         return indexBytes;
+    }
+
+    long historyBytes() {
+        return historyBytes;
     }
 
     /** Whether the engine last said that this member leads; only a hint. */

@@ -2,6 +2,7 @@ package dev.attune.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.autopilot.tuning.api.TimelineSentences;
@@ -12,6 +13,7 @@ import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyDifference;
 import dev.attune.config.promotion.KeyPromotion;
 import dev.attune.config.resolve.Layer;
+import dev.attune.config.schema.FileSchema;
 import dev.attune.model.Bytes;
 import java.util.Base64;
 import java.util.List;
@@ -138,6 +140,35 @@ final class DerivedMemoryTest extends SharedNodeFixture {
         assertThat(sentences.retain("x".repeat(LENGTH))).hasSize(4_096).endsWith("…");
         assertThatThrownBy(() -> sentences.retain("x".repeat(LENGTH)))
                 .hasMessageContaining("decisions of this timeline");
+    }
+
+    @Test
+    void schemasThatExpand_areRefused() {
+        memory.heapBytes = 16 << 20;
+        String keys = IntStream.range(0, 1_000).mapToObj(i -> "k" + i + "=1\n").collect(Collectors.joining());
+
+        assertThat(findRefusal("{'enum': [1e9999]}", "a.json", "{}")).contains("exponent");
+        assertThat(findRefusal("{'properties': {'a': {'enum': [1]}}}", "a.json", "{\"a\": 1e9999}"))
+                .contains("exponent");
+        assertThat(findRefusal("{'properties': {'a': {'multipleOf': 3}}}", "a.properties", "a=1e9999"))
+                .contains("exponent");
+        assertThat(findRefusal(
+                        "{'$defs': {'e': {'enum': ['" + "x".repeat(LENGTH) + "']}}, 'allOf': ["
+                                + "{'$ref': '#/$defs/e'},".repeat(100) + "{}]}",
+                        "a.json",
+                        "{}"))
+                .contains("needs more than");
+        assertThat(findRefusal(
+                        "{'unevaluatedProperties': false, 'allOf': [" + "{'additionalProperties': true},".repeat(100)
+                                + "{}]}",
+                        "a.properties",
+                        keys))
+                .contains("Checking the schema");
+    }
+
+    private static String findRefusal(String schema, String file, String text) {
+        return String.valueOf(catchThrowable(() -> FileSchema.of("a.schema.json", Bytes.utf8(schema.replace('\'', '"')))
+                .check(Document.read(file, Bytes.utf8(text)))));
     }
 
     private long readSettingsBytes() throws Exception {

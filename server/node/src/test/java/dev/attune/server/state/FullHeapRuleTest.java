@@ -91,6 +91,20 @@ final class FullHeapRuleTest {
     }
 
     @Test
+    void overwrites_areRefusedWhenTheirHistoryIsFull_untilItIsCompacted() {
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 1_000; i++) write(all(put("k0")));
+                })
+                .hasMessageContaining("history of raw keys");
+        write(all(delete("k1")));
+
+        write(new Command.Compact(host.revision()));
+
+        assertThat(host.historyBytes()).isZero();
+        write(all(put("k0")));
+    }
+
+    @Test
     void leases_areLimited() {
         for (int id = 1; id <= 10; id++) write(new Command.GrantLease(id, 1_000));
         Command another = new Command.GrantLease(11, 1_000);

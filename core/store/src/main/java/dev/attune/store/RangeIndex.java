@@ -18,6 +18,11 @@ final class RangeIndex<T> {
     private @Nullable Node<T> root;
     private long added;
 
+    /** @param seed the start of the counter. A client that knows it can unbalance the tree. */
+    RangeIndex(long seed) {
+        added = seed;
+    }
+
     void add(KeyRange range, T element) {
         if (range.isSingleKey()) {
             single.compute(range.start(), (key, others) -> new Cell<>(element, others));

@@ -36,7 +36,7 @@ public final class WatchHub {
     private final Store store;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
     private final Map<WatchView.Key, WatchView> views = new LinkedHashMap<>();
-    private final RangeIndex<WatchView> index = new RangeIndex<>();
+    private final RangeIndex<WatchView> index;
     private final ArrayDeque<Watcher> catchingUp = new ArrayDeque<>();
     // Synced watchers that asked for a mark while revisions were still to be dispatched.
     private final Set<Watcher> awaitingProgress = new LinkedHashSet<>();
@@ -48,14 +48,16 @@ public final class WatchHub {
     private long dispatched;
 
     public WatchHub(Store store) {
-        this(store, Long.MAX_VALUE);
+        this(store, Long.MAX_VALUE, 0);
     }
 
     /**
      * @param messageBytesMax a watch of user keys that takes no fragments ends with {@code TOO_LARGE} at a large revision whose events
      *     exceed this
+     * @param seed balances the index of ranges; should be unknown to clients
      */
-    public WatchHub(Store store, long messageBytesMax) {
+    public WatchHub(Store store, long messageBytesMax, long seed) {
+        this.index = new RangeIndex<>(seed);
         this.messageBytesMax = messageBytesMax;
         this.store = store;
         this.dispatched = store.revision();

@@ -117,7 +117,7 @@ class LargeResultTest {
 
     @Test
     void largeRevision_isFragmentedOrEndsTheWatchAndLeavesOtherWatchesAlone() {
-        WatchHub hub = new WatchHub(store, 6 << 20);
+        WatchHub hub = new WatchHub(store, 6 << 20, 0);
         List<WatchMessage> fragments = new ArrayList<>();
         List<WatchMessage> unsplit = new ArrayList<>();
         List<WatchMessage> plain = new ArrayList<>();
@@ -149,7 +149,7 @@ class LargeResultTest {
         int keys = 70_000;
         for (int i = 0; i < keys; i++)
             many.apply(i + 1, new Command.Mutate(null, Operation.Put.of(Bytes.utf8("blobs/" + i), Bytes.EMPTY)));
-        WatchHub hub = new WatchHub(many, 6 << 20);
+        WatchHub hub = new WatchHub(many, 6 << 20, 0);
         List<WatchEvents> all = new ArrayList<>();
         List<WatchEvents> other = new ArrayList<>();
         hub.open(new WatchSpec(BLOBS, 0, false, true, true, false, 1 << 20), each -> all.add((WatchEvents) each));

@@ -20,7 +20,7 @@ final class RangeIndexTest {
     void randomRanges_areFoundByTheKeysTheyHold(@ForAll long seed) {
         Random random = new Random(seed);
         RandomCommands ranges = new RandomCommands(seed);
-        RangeIndex<Element> index = new RangeIndex<>();
+        RangeIndex<Element> index = new RangeIndex<>(0);
         List<Element> all = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             if (all.isEmpty() || random.nextInt(5) < 3) {

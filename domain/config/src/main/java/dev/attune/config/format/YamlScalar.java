@@ -62,6 +62,7 @@ public final class YamlScalar {
         try {
             if (tag.equals(Tag.NULL)) return nodes.nullNode();
             if (tag.equals(Tag.BOOL)) return nodes.booleanNode(TRUE.contains(value.toLowerCase(Locale.ROOT)));
+            if (scalar.getValue().length() > DIGITS_MAX) return nodes.textNode(value);
             if (tag.equals(Tag.INT)) return nodes.numberNode(new BigInteger(value));
             if (tag.equals(Tag.FLOAT)) return nodes.numberNode(new BigDecimal(value));
         } catch (NumberFormatException e) {

@@ -29,9 +29,9 @@ final class BoundedValidationContext extends ExecutionContext {
 
     private final JsonNodeResults mismatches;
     private final @Nullable EncryptedValueSkipper skipper;
+    private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Checking the schema", 4);
     private long steps;
     private final JsonNodeAnnotations annotations = new JsonNodeAnnotations() {
-        private final DerivedMemoryLimit memory = new DerivedMemoryLimit("Checking the schema", 4);
 
         @Override
         public void put(JsonNodeAnnotation annotation) {
@@ -76,6 +76,11 @@ final class BoundedValidationContext extends ExecutionContext {
         return skipper == null
                 ? keyword.validate(this, node, root, location)
                 : skipper.validate(keyword, this, node, root, location);
+    }
+
+    /** Counts a violation for which the library has built the text of the path and of all its ancestors. */
+    void countPaths(JsonNodePath path) {
+        memory.count(4 * SchemaBudget.measurePath(path) * (1L + path.getNameCount()));
     }
 
     /** Counts work, which grows with the number of subschemas times the number of values. */

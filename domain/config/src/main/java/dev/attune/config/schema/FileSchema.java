@@ -37,7 +37,7 @@ public final class FileSchema {
     public static final String SUFFIX = ".schema.json";
 
     private static final int TOLD_MAX = 10;
-    private static final int QUOTE_LENGTH_MAX = 300;
+    static final int QUOTE_LENGTH_MAX = 300;
     private static final int COMPARED_CHARACTERS_MAX = 4 << 20;
     private static final List<String> UNLISTED = List.of("additionalProperties", "unevaluatedProperties");
 

@@ -2,7 +2,9 @@ package dev.attune.config.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
+import com.networknt.schema.JsonNodePath;
 import com.networknt.schema.JsonSchemaException;
+import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.regex.RegularExpression;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.model.text.RegexSize;
@@ -19,6 +21,7 @@ final class SchemaBudget {
     // The keywords whose validators copy their nested values.
     private static final Set<String> COPYING = Set.of("enum", "dependentRequired", "dependencies");
     private static final long ELEMENT_BYTES = 64;
+    private static final int INCLUDED_CHARACTERS = 256;
     private static final int INSTRUCTION_BYTES = 80;
     // A Unicode class is one instruction with a table of several kilobytes.
     private static final int CLASS_COST_BYTES = 20;
@@ -43,10 +46,23 @@ final class SchemaBudget {
         return USED.get();
     }
 
-    static void countKeyword(String name, JsonNode value) {
+    static void countKeyword(String name, SchemaLocation location, JsonNode value) {
+        // The library copies the location for each definition, anchor and reference.
+        long length = String.valueOf(location.getAbsoluteIri()).length()
+                + measurePath(location.getFragment())
+                + (name.startsWith("$") ? value.asText().length() : 0);
+        count(4 * Math.max(0, length - INCLUDED_CHARACTERS) * (1L + value.size()));
         count(KEYWORD_BYTES
                 + (long) SUBSCHEMA_BYTES * value.size()
                 + (COPYING.contains(name) ? measureCopy(value) : 0));
+    }
+
+    /** Returns the length of a path. Its {@code toString} would leave a string on every ancestor. */
+    static long measurePath(JsonNodePath path) {
+        long length = 0;
+        for (JsonNodePath each = path; each.getParent() != null; each = each.getParent())
+            length += 1L + each.getName(-1).length();
+        return length;
     }
 
     private static long measureCopy(JsonNode value) {

@@ -17,8 +17,10 @@ import com.networknt.schema.ValidationContext;
 import com.networknt.schema.ValidationMessage;
 import com.networknt.schema.Vocabularies;
 import com.networknt.schema.Vocabulary;
-import java.util.Arrays;
+import com.networknt.schema.i18n.DefaultMessageSource;
+import dev.attune.config.record.Excerpts;
 import java.util.LinkedHashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -42,8 +44,20 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
     private static final int EXAMPLES = 9;
 
     private static final String RETAINED = "attune.retainedViolations";
-    // The keywords that can report several violations.
+    // The keywords that apply to containers or subschemas. Their work counts as steps.
     private static final Set<String> LIMITED = Set.of(
+            "$ref",
+            "$dynamicRef",
+            "$recursiveRef",
+            "not",
+            "contains",
+            "minContains",
+            "maxContains",
+            "minItems",
+            "maxItems",
+            "uniqueItems",
+            "minProperties",
+            "maxProperties",
             "allOf",
             "anyOf",
             "oneOf",
@@ -61,8 +75,9 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
             "dependentRequired",
             "dependentSchemas",
             "dependencies");
-    // The keywords that copy their subschema into each violation.
-    private static final Set<String> QUOTING = Set.of("not", "contains");
+    // The keywords that copy text of any length into each violation.
+    private static final Set<String> QUOTING =
+            Set.of("not", "contains", "minContains", "maxContains", "dependencies", "const", "oneOf");
     // The keywords that write out the digits of numbers.
     private static final Set<String> EXPANDING = Set.of("enum", "multipleOf");
 
@@ -105,12 +120,12 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
                     ValidationContext context)
                     throws Exception {
                 if (EXPANDING.contains(getValue())) NumberLimit.check(node);
-                SchemaBudget.countKeyword(getValue(), node);
+                SchemaBudget.countKeyword(getValue(), location, node);
                 JsonValidator validator = keyword.newValidator(location, path, node, parent, context);
                 if (validator instanceof ContentMediaTypeValidator
                         && node.asText().equals(EmbeddedJsonValidator.MEDIA_TYPE))
                     validator = new EmbeddedJsonValidator(location, path, node, parent, context);
-                boolean limited = LIMITED.contains(getValue()) || QUOTING.contains(getValue());
+                boolean limited = LIMITED.contains(getValue());
                 return limited || EncryptedValueSkipper.maySkip(getValue(), node)
                         ? new ViolationLimiter(validator, node.size(), limited)
                         : validator;
@@ -121,27 +136,22 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
     @Override
     public Set<ValidationMessage> validate(
             ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
-        if (EXPANDING.contains(getKeyword())) return evaluateExpanding(context, node, root, location);
-        if (!limited) return evaluate(context, node, root, location);
+        if (EXPANDING.contains(getKeyword())) checkNumbers(context, node);
         Map<String, Object> state = context.getCollectorContext().getCollectorMap();
         int earlier = (Integer) state.getOrDefault(RETAINED, 0);
-        countSteps(context, 1L + subschemas + node.size());
+        if (limited) countSteps(context, 1L + subschemas + node.size());
         Set<ValidationMessage> found = evaluate(context, node, root, location);
-        if (!found.isEmpty() && QUOTING.contains(getKeyword())) found = dropArguments(context, found, node);
+        if (!found.isEmpty()) found = shorten(context, found, node);
         if (!found.isEmpty() && earlier + found.size() > RETAINED_MAX)
             found = truncate(found, earlier < RETAINED_MAX ? EXAMPLES : 0);
         state.put(RETAINED, earlier + found.size());
         return found;
     }
 
-    private Set<ValidationMessage> evaluateExpanding(
-            ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
+    private void checkNumbers(ExecutionContext context, JsonNode node) {
         countSteps(context, node.size());
         NumberLimit.check(node);
         if (getKeyword().equals("multipleOf")) NumberLimit.checkText(node.asText());
-        Set<ValidationMessage> found = evaluate(context, node, root, location);
-        // The violation of an enum retains its own copy of an array.
-        return node.isArray() ? dropArguments(context, found, node) : found;
     }
 
     private Set<ValidationMessage> evaluate(
@@ -155,21 +165,41 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
         if (context instanceof BoundedValidationContext bounded) bounded.countSteps(steps);
     }
 
-    private static Set<ValidationMessage> dropArguments(
-            ExecutionContext context, Set<ValidationMessage> found, JsonNode node) {
+    /** Limits the size of this keyword's own violations. */
+    private Set<ValidationMessage> shorten(ExecutionContext context, Set<ValidationMessage> found, JsonNode node) {
+        if (getKeyword().equals("propertyNames") && context instanceof BoundedValidationContext bounded)
+            found.forEach(each -> bounded.countPaths(each.getInstanceLocation()));
+        // The violation of an enum retains its own copy of an array.
+        if (!QUOTING.contains(getKeyword()) && !(getKeyword().equals("enum") && node.isArray())) return found;
         Set<ValidationMessage> copies = new LinkedHashSet<>();
         for (ValidationMessage each : found) {
-            countSteps(context, Arrays.toString(each.getArguments()).length() / CHARACTERS_PER_STEP);
-            String message = each.getMessage();
-            copies.add(ValidationMessage.builder()
-                    .type(each.getType())
-                    .instanceLocation(each.getInstanceLocation())
-                    .instanceNode(node)
-                    .evaluationPath(each.getEvaluationPath())
-                    .messageSupplier(() -> message)
-                    .build());
+            boolean own = each.getEvaluationPath() != null
+                    && each.getEvaluationPath().getNameCount()
+                            <= getEvaluationPath().getNameCount();
+            copies.add(own && each.getArguments() != null ? copyWithExcerpts(context, each, node) : each);
         }
         return copies;
+    }
+
+    private static ValidationMessage copyWithExcerpts(
+            ExecutionContext context, ValidationMessage violation, JsonNode node) {
+        Object[] arguments = violation.getArguments().clone();
+        for (int i = 0; i < arguments.length; i++) {
+            if (!(arguments[i] instanceof String text)) continue;
+            countSteps(context, text.length() / CHARACTERS_PER_STEP);
+            arguments[i] = Excerpts.truncate(text, FileSchema.QUOTE_LENGTH_MAX);
+        }
+        String key = violation.getMessageKey();
+        Locale locale = context.getExecutionConfig().getLocale();
+        return ValidationMessage.builder()
+                .type(violation.getType())
+                .messageKey(key)
+                .instanceLocation(violation.getInstanceLocation())
+                .instanceNode(node)
+                .evaluationPath(violation.getEvaluationPath())
+                .arguments(arguments)
+                .messageFormatter(all -> DefaultMessageSource.getInstance().getMessage(key, locale, all))
+                .build();
     }
 
     private static Set<ValidationMessage> truncate(Set<ValidationMessage> found, int examples) {

@@ -6,6 +6,7 @@ import dev.attune.store.WatchHub;
 import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -44,7 +45,8 @@ public final class WatchLoop implements AutoCloseable {
         this.onFatal = onFatal;
         this.hub = new WatchHub(
                 host.store(),
-                Math.max(Store.RESULT_BYTES_MAX * 3 / 4, host.memory().readBytesMax() / 2));
+                Math.max(Store.RESULT_BYTES_MAX * 3 / 4, host.memory().readBytesMax() / 2),
+                ThreadLocalRandom.current().nextLong());
         this.thread = new Thread(this::run, "attune-watch-" + node);
         thread.setDaemon(true);
     }

@@ -164,6 +164,16 @@ final class DerivedMemoryTest extends SharedNodeFixture {
                         "a.properties",
                         keys))
                 .contains("Checking the schema");
+        assertThat(findRefusal(
+                        "{'$id': 'urn:" + "a".repeat(LENGTH) + "', 'allOf': [" + "{},".repeat(100) + "{}]}",
+                        "a.json",
+                        "{}"))
+                .contains("needs more than");
+        assertThat(findRefusal(
+                        "{'items': {'maxContains': 0, 'description': '" + "x".repeat(10 * LENGTH) + "'}}",
+                        "a.json",
+                        "[" + "0,".repeat(700) + "0]"))
+                .contains("steps");
     }
 
     private static String findRefusal(String schema, String file, String text) {

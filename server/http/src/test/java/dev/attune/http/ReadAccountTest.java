@@ -156,6 +156,18 @@ final class ReadAccountTest {
     }
 
     @Test
+    void longWait_endsWhenTheClientDisconnects() {
+        ReadAccount account = new ReadAccount(memory, () -> true);
+        CompletableFuture<Void> wait = new CompletableFuture<>();
+        var response = account.run(() -> ReadAccount.suspendDuring(wait));
+
+        account.abandon();
+
+        assertThat(wait).isCompletedExceptionally();
+        assertThat(response).isCompletedExceptionally();
+    }
+
+    @Test
     void account_followsItsRequestToAnotherThread() {
         ReadAccount account = open();
         var seen = account.run(

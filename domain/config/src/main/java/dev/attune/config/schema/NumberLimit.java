@@ -32,6 +32,6 @@ final class NumberLimit {
     private static void checkExponent(double exponent) {
         if (Math.abs(exponent) > EXPONENT_MAX)
             throw new JsonSchemaException(
-                    " a number has an exponent above " + EXPONENT_MAX + " or below -" + EXPONENT_MAX);
+                    "a number has an exponent above " + EXPONENT_MAX + " or below -" + EXPONENT_MAX);
     }
 }

@@ -28,10 +28,11 @@ public final class ReadAccount {
     private final BulkRequestQueue writeQueue;
     private final Reservation held;
     private final long startNanos = System.nanoTime();
+    private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private volatile boolean closed;
     // Modified only while this is locked.
     private long bytes;
-    private boolean abandoned;
+
     private BulkRequestQueue queue;
     private volatile @Nullable CompletableFuture<Void> turn;
 
@@ -112,10 +113,17 @@ public final class ReadAccount {
         };
     }
 
-    /** Releases the caller's memory and turn for a long wait, during which it must retain little. Counting starts again after the wait. */
+    /**
+     * Releases the caller's memory and turn for a long wait, during which it must retain little. Counting starts again after the wait. If the
+     * client of a read-only request disconnects, {@code wait} fails.
+     */
     public static <T> CompletableFuture<T> suspendDuring(CompletableFuture<T> wait) {
         ReadAccount account = current();
-        if (account != null) account.release();
+        if (account != null) {
+            account.release();
+            if (account.readOnly.getAsBoolean())
+                account.abandoned.thenRun(() -> wait.completeExceptionally(createDisconnectError()));
+        }
         return propagate(wait);
     }
 
@@ -127,7 +135,8 @@ public final class ReadAccount {
     /** Counts a read, and completes when the read may run. Continue on an executor if it is not yet complete. */
     public synchronized CompletableFuture<Void> add(long readBytes) {
         if (closed) return CompletableFuture.completedFuture(null);
-        if (abandoned && readOnly.getAsBoolean()) return CompletableFuture.failedFuture(createDisconnectError());
+        if (abandoned.isDone() && readOnly.getAsBoolean())
+            return CompletableFuture.failedFuture(createDisconnectError());
         bytes += readBytes;
         if (turn == null && tryReserve()) return CompletableFuture.completedFuture(null);
         if (!readOnly.getAsBoolean()) return enterQueue(writeQueue, false);
@@ -144,15 +153,15 @@ public final class ReadAccount {
             queue = wanted;
             turn = wanted.enter(refusable);
         }
-        if (abandoned) turn.completeExceptionally(createDisconnectError());
+        if (abandoned.isDone()) turn.completeExceptionally(createDisconnectError());
         return turn;
     }
 
     /** Call this when the client has disconnected. The request stops waiting for a turn, and a read-only request fails at its next read. */
     public void abandon() {
+        abandoned.complete(null);
         CompletableFuture<Void> awaited;
         synchronized (this) {
-            abandoned = true;
             awaited = turn;
         }
         if (awaited != null) awaited.completeExceptionally(createDisconnectError());

@@ -218,7 +218,7 @@ public final class KeyService {
         if (bytes > memory.readBytesMax())
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
-                    "The keys of this lease exceed " + memory.readBytesMax()
+                    "response: the keys of this lease exceed " + memory.readBytesMax()
                             + " bytes, this node's limit for one read (derived from ATTUNE_HEAP).");
         memory.responses().requireRoom(bytes * MemoryBudget.READ_WEIGHT);
     }

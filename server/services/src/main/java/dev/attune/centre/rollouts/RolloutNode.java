@@ -186,8 +186,8 @@ public final class RolloutNode implements Voters {
     CompletableFuture<Void> moved(RolloutId id, long millis) {
         CompletableFuture<Void> moved = new CompletableFuture<>();
         lane.execute(() -> waiting.add(id, moved));
-        return moved.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS)
-                .whenComplete((done, failure) -> lane.execute(() -> waiting.remove(id, moved)));
+        moved.whenComplete((done, failure) -> lane.execute(() -> waiting.remove(id, moved)));
+        return moved.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
     }
 
     private boolean leads() {

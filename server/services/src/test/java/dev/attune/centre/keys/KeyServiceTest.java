@@ -51,7 +51,7 @@ final class KeyServiceTest {
         var lease = many.lease(1).join();
 
         assertThatThrownBy(() -> new KeyService(store, many, audit).listKeys(Callers.administrator("ada"), lease))
-                .hasMessageContaining("The keys of this lease exceed");
+                .hasMessageContaining("response: the keys of this lease exceed");
     }
 
     @Test

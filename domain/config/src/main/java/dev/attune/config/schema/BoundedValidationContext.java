@@ -12,6 +12,7 @@ import com.networknt.schema.annotation.JsonNodeAnnotations;
 import com.networknt.schema.result.JsonNodeResults;
 import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.InvalidDocumentException;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class BoundedValidationContext extends ExecutionContext {
 
     private static final long ANNOTATION_BYTES = 250;
     private static final long NAME_BYTES = 50;
+    private static final long VIOLATION_BYTES = 400;
 
     private final JsonNodeResults mismatches;
     private final @Nullable EncryptedValueSkipper skipper;
@@ -49,6 +51,9 @@ final class BoundedValidationContext extends ExecutionContext {
 
             @Override
             public void setResult(JsonNodePath value, SchemaLocation subschema, JsonNodePath path, boolean valid) {
+                // This keyword collects a violation for each key and pattern before its result can be truncated.
+                if (path.getNameCount() > 1 && path.getParent().getName(-1).equals("patternProperties"))
+                    memory.count(VIOLATION_BYTES);
                 if (!usesUnevaluated) return;
                 if (++count > MISMATCHES_MAX)
                     throw new InvalidDocumentException(
@@ -78,9 +83,11 @@ final class BoundedValidationContext extends ExecutionContext {
                 : skipper.validate(keyword, this, node, root, location);
     }
 
-    /** Counts a violation for which the library has built the text of the path and of all its ancestors. */
-    void countPaths(JsonNodePath path) {
-        memory.count(4 * SchemaBudget.measurePath(path) * (1L + path.getNameCount()));
+    /** Counts a violation of {@code propertyNames}. The library has built its message, its path and the paths of all ancestors. */
+    void countNameViolation(ValidationMessage violation) {
+        JsonNodePath path = violation.getInstanceLocation();
+        memory.count(2L * Arrays.toString(violation.getArguments()).length()
+                + 4 * SchemaBudget.measurePath(path) * (1L + path.getNameCount()));
     }
 
     /** Counts work, which grows with the number of subschemas times the number of values. */

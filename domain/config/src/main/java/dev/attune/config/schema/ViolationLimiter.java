@@ -6,6 +6,7 @@ import com.networknt.schema.AnnotationKeyword;
 import com.networknt.schema.ContentMediaTypeValidator;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.FormatKeyword;
+import com.networknt.schema.FormatValidator;
 import com.networknt.schema.JsonMetaSchema;
 import com.networknt.schema.JsonNodePath;
 import com.networknt.schema.JsonSchema;
@@ -80,6 +81,9 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
             Set.of("not", "contains", "minContains", "maxContains", "dependencies", "const", "oneOf");
     // The keywords that write out the digits of numbers.
     private static final Set<String> EXPANDING = Set.of("enum", "multipleOf");
+    // The formats that backtrack, or expand the value. Their work counts as quadratic.
+    private static final Set<String> COSTLY_FORMATS =
+            Set.of("email", "idn-email", "idn-hostname", "style", "utc-millisec");
 
     /** Returns the same dialect with keywords that limit their violations and count towards the {@link SchemaBudget}. */
     static JsonMetaSchema limit(JsonMetaSchema dialect) {
@@ -137,6 +141,11 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
     public Set<ValidationMessage> validate(
             ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
         if (EXPANDING.contains(getKeyword())) checkNumbers(context, node);
+        if (target instanceof FormatValidator format
+                && COSTLY_FORMATS.contains(format.getSchemaNode().asText())) {
+            long length = node.asText().length();
+            countSteps(context, length / CHARACTERS_PER_STEP * length / CHARACTERS_PER_STEP);
+        }
         Map<String, Object> state = context.getCollectorContext().getCollectorMap();
         int earlier = (Integer) state.getOrDefault(RETAINED, 0);
         if (limited) countSteps(context, 1L + subschemas + node.size());
@@ -168,7 +177,7 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
     /** Limits the size of this keyword's own violations. */
     private Set<ValidationMessage> shorten(ExecutionContext context, Set<ValidationMessage> found, JsonNode node) {
         if (getKeyword().equals("propertyNames") && context instanceof BoundedValidationContext bounded)
-            found.forEach(each -> bounded.countPaths(each.getInstanceLocation()));
+            found.forEach(each -> bounded.countNameViolation(each));
         // The violation of an enum retains its own copy of an array.
         if (!QUOTING.contains(getKeyword()) && !(getKeyword().equals("enum") && node.isArray())) return found;
         Set<ValidationMessage> copies = new LinkedHashSet<>();

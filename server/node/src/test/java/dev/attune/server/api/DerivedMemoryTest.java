@@ -164,6 +164,15 @@ final class DerivedMemoryTest extends SharedNodeFixture {
                         "a.properties",
                         keys))
                 .contains("Checking the schema");
+        String patterns =
+                IntStream.range(0, 20).mapToObj(i -> "'|" + i + "': false").collect(Collectors.joining(","));
+        assertThat(findRefusal("{'patternProperties': {" + patterns + "}}", "a.properties", keys))
+                .contains("Checking the schema");
+        assertThat(findRefusal(
+                        "{'properties': {'a': {'format': 'idn-hostname'}}}",
+                        "a.properties",
+                        "a=" + "a.".repeat(LENGTH)))
+                .contains("steps");
         assertThat(findRefusal(
                         "{'$id': 'urn:" + "a".repeat(LENGTH) + "', 'allOf': [" + "{},".repeat(100) + "{}]}",
                         "a.json",

@@ -52,6 +52,9 @@ final class LoginIT {
     @BeforeEach
     void start() throws Exception {
         provider.start(InetAddress.getLoopbackAddress(), 0);
+        // On a busy machine, the first responses of the provider can take longer than a node waits.
+        get(provider.wellKnownUrl("company").toString());
+        get(provider.jwksUrl("company").toString());
         Path secret = Files.writeString(Files.createTempFile(directory, "client", ".secret"), "\uFEFFsecret\r\n");
         cluster = ServerCluster.prepare(1, directory);
         node = cluster.servers().get(0);
@@ -97,7 +100,7 @@ final class LoginIT {
                     .lines()
                     .filter(line -> line.startsWith("http"))
                     .findFirst()
-                    .orElseThrow());
+                    .orElseThrow(() -> new AssertionError(login.errors())));
             assertThat(get(back.replace("state=", "state=other")).statusCode()).isEqualTo(400);
             assertThat(get(back).statusCode()).isEqualTo(200);
             assertThat(login.awaitExit(Duration.ofMinutes(1)))

@@ -96,11 +96,11 @@ final class LoginIT {
         nextIs(Map.of("email", "dev@example.org", "groups", List.of("/team-orders", "staff", "Chess Club")));
         try (RunningProcess login = attune.start("login", "--port", "0")) {
             await().atMost(Duration.ofSeconds(60)).until(() -> login.errors().matches("(?s).*http.*\n"));
-            String back = visit(login.errors()
-                    .lines()
+            String printed = login.errors();
+            String back = visit(printed.lines()
                     .filter(line -> line.startsWith("http"))
                     .findFirst()
-                    .orElseThrow(() -> new AssertionError(login.errors())));
+                    .orElseThrow(() -> new AssertionError(printed)));
             assertThat(get(back.replace("state=", "state=other")).statusCode()).isEqualTo(400);
             assertThat(get(back).statusCode()).isEqualTo(200);
             assertThat(login.awaitExit(Duration.ofMinutes(1)))

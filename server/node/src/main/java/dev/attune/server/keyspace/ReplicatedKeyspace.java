@@ -181,14 +181,18 @@ public final class ReplicatedKeyspace implements Keyspace {
     /** @param inline whether a linearizable read may complete on the calling thread, which can be an event loop */
     private <T> CompletableFuture<T> whenReadable(
             Operation operation, ReadLevel level, boolean inline, Supplier<T> read) {
+        return StackDepthGuard.start(() -> readAtLevel(operation, level, inline, read), readers);
+    }
+
+    private <T> CompletableFuture<T> readAtLevel(
+            Operation operation, ReadLevel level, boolean inline, Supplier<T> read) {
         try {
             quarantine.check();
             if (level.linearizable()) {
                 replica.requireLeader();
                 CompletableFuture<Void> passed = barrier.pass();
                 // One key is read sooner than a thread is woken; more must not hold up the others of its batch.
-                boolean quick = ReadAdmission.isPointRead(operation)
-                        && (!passed.isDone() || (inline && !StackDepthGuard.isDeep()));
+                boolean quick = ReadAdmission.isPointRead(operation) && (!passed.isDone() || inline);
                 return passed.thenApplyAsync(done -> read.get(), quick ? Runnable::run : readers);
             }
             if (level.minRevision() > host.revision()) {
@@ -197,9 +201,7 @@ public final class ReplicatedKeyspace implements Keyspace {
                         .handle((done, failure) -> tooOld(failure, level.minRevision()))
                         .thenApplyAsync(done -> read.get(), readers);
             }
-            return StackDepthGuard.isDeep()
-                    ? CompletableFuture.supplyAsync(read, readers)
-                    : CompletableFuture.completedFuture(read.get());
+            return CompletableFuture.completedFuture(read.get());
         } catch (AttuneException e) {
             return CompletableFuture.failedFuture(e);
         }

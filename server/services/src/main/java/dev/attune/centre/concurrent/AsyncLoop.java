@@ -1,7 +1,5 @@
 package dev.attune.centre.concurrent;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,12 +26,14 @@ public record AsyncLoop(Executor executor) {
             all.complete(results);
             return;
         }
-        completedFuture(items)
-                .thenComposeAsync(same -> runSteps(items, step, results), executor)
-                .whenComplete((done, failure) -> {
-                    if (failure == null) resume(items, step, results, all);
-                    else all.completeExceptionally(failure);
-                });
+        // The task starts last. If it could finish before its continuation is attached, the loop would continue on this
+        // stack.
+        CompletableFuture<Boolean> start = new CompletableFuture<>();
+        start.thenComposeAsync(go -> runSteps(items, step, results), executor).whenComplete((done, failure) -> {
+            if (failure == null) resume(items, step, results, all);
+            else all.completeExceptionally(failure);
+        });
+        start.complete(true);
     }
 
     private static <T, R> CompletableFuture<Void> runSteps(

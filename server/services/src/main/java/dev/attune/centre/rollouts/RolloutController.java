@@ -3,6 +3,7 @@ package dev.attune.centre.rollouts;
 import dev.attune.config.instance.FleetView;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -44,6 +45,8 @@ final class RolloutController {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutController.class);
 
     private static final long ENROL_RETRY_MILLIS = 500;
+    // Each poll holds the ids of a rollout's instances, and many queued rollouts can start at once.
+    private static final int CONCURRENT_ENROLMENTS = 16;
 
     private final ActiveRollouts rollouts;
     private final TransitionWriter writer;
@@ -52,6 +55,7 @@ final class RolloutController {
     private final TreeMap<RolloutId, Led> led = new TreeMap<>();
     // The environments with a poll in progress.
     private final Set<String> polling = new HashSet<>();
+    private int enrolling;
 
     /**
      * What the node lends.
@@ -145,29 +149,55 @@ final class RolloutController {
     }
 
     private void enrol(Rollout rollout, Led one) {
-        RolloutRecord record = rollout.record();
-        if (host.monotonicMillis().getAsLong() < one.enrolAtMillis) return;
+        if (enrolling == CONCURRENT_ENROLMENTS || host.monotonicMillis().getAsLong() < one.enrolAtMillis) return;
+        CompletableFuture<FleetView<FleetCensus.Poll>> polled = enrolment.pollVoters(rollout.record());
         one.busy = true;
-        enrolment
-                .pollVoters(record)
-                .whenComplete((view, failure) -> onLane(one, failure, () -> {
-                    FleetCensus.Poll poll =
-                            view.value().forStrategy(record.plan().strategy());
-                    one.concerned = poll.findTargets().orElse(null);
-                    one.update(view);
-                    if (one.concerned == null && one.enrolAtMillis == Long.MIN_VALUE)
-                        LOG.info(
-                                "event=rollout-awaits-nodes rollout={} nodes={}",
-                                record.number(),
-                                String.join(",", poll.pending()));
-                    long now = host.monotonicMillis().getAsLong();
-                    one.enrolAtMillis = now + ENROL_RETRY_MILLIS;
-                    poll.abortIfOverdue(
-                                    record,
-                                    one.presence.elapsedMillis(now, record.step()),
-                                    host.clock().millis())
-                            .ifPresent(abort -> carryOut(rollout.copy(), abort, one));
-                }));
+        enrolling++;
+        polled.whenComplete((view, failure) -> {
+            host.lane().execute(() -> enrolling--);
+            onLane(one, failure, () -> selectTargets(rollout, one, view));
+        });
+    }
+
+    private void selectTargets(Rollout rollout, Led one, FleetView<FleetCensus.Poll> view) {
+        RolloutRecord record = rollout.record();
+        FleetCensus.Poll poll = view.value().forStrategy(record.plan().strategy());
+        boolean first = one.enrolAtMillis == Long.MIN_VALUE;
+        long now = host.monotonicMillis().getAsLong();
+        long waitedMillis = one.presence.elapsedMillis(now, record.step());
+        one.enrolAtMillis = now + ENROL_RETRY_MILLIS;
+        SortedSet<InstanceRef> targets = poll.findTargets().orElse(null);
+        if (targets == null) {
+            if (first)
+                LOG.info(
+                        "event=rollout-awaits-nodes rollout={} nodes={}",
+                        record.number(),
+                        String.join(",", poll.pending()));
+            poll.abortIfOverdue(record, waitedMillis, host.clock().millis())
+                    .ifPresent(abort -> carryOut(rollout.copy(), abort, one));
+        } else if (hasRoomForTargets(targets.size() - rollout.targets().size())) {
+            one.concerned = targets;
+            one.update(view);
+        } else {
+            String reason = String.valueOf(host.memory().rollouts().refusal().getMessage());
+            if (first) LOG.warn("event=rollout-awaits-memory rollout={} instances={}", record.number(), targets.size());
+            if (waitedMillis < FleetCensus.DEADLINE_MILLIS) return;
+            RolloutRecord aborting =
+                    record.movedTo(Phase.ABORTING, reason, host.clock().millis());
+            carryOut(rollout.copy(), new Transition.Move(aborting, List.of(), false), one);
+        }
+    }
+
+    /** Accepted rollouts may overdraw the share by a quarter, so that queued ones cannot block them. */
+    private boolean hasRoomForTargets(int count) {
+        MemoryShare share = host.memory().rollouts();
+        // The share counts targets only when they are stored.
+        long selected = led.values().stream()
+                .mapToLong(each -> each.concerned == null ? 0 : each.concerned.size())
+                .sum();
+        long used = share.used() + RolloutSizes.estimateTargets(selected);
+        long quarter = share.limit() / 4;
+        return count <= 0 || used <= quarter || used + RolloutSizes.estimateTargets(count) <= share.limit() + quarter;
     }
 
     private void lookAtFiles(RolloutRecord record, Led one) {

@@ -40,6 +40,10 @@ final class RolloutSizes {
         return keyspace.measure(guards).thenApply(stored -> stored * GUARD_WEIGHT);
     }
 
+    static long estimateTargets(long count) {
+        return count * TARGET_BYTES;
+    }
+
     static long estimateResponse(Answer response) {
         return TARGET_BYTES + 2L * response.reason().length();
     }

@@ -1,6 +1,7 @@
 package dev.attune.facades.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.http.Json;
 import dev.attune.http.Problems;
 import dev.attune.http.Reply;
@@ -31,13 +32,26 @@ final class EtcdFailures {
 
     private EtcdFailures() {}
 
-    /** A number of gRPC, and the text that clients look for. */
-    private record Failure(int number, String message) {}
+    /** A gRPC status code, the exact text that clients look for, and a detail that names the exceeded limit or is empty. */
+    private record Failure(int number, String message, String detail) {
+        Failure(int number, String message) {
+            this(number, message, "");
+        }
+
+        Failure withDetail(String text) {
+            return new Failure(number, message, text);
+        }
+
+        ObjectNode addTo(ObjectNode json) {
+            json.put("message", message);
+            return detail.isEmpty() ? json : json.put("detail", detail);
+        }
+    }
 
     /** How gRPC's calls end. */
     static Map<String, String> trailers(Throwable failure) {
         Failure told = of(failure);
-        return GrpcStatus.of(told.number, told.message);
+        return GrpcStatus.of(told.number, told.message, told.detail);
     }
 
     /** Returns the last line of a JSON stream that failed. */
@@ -45,11 +59,7 @@ final class EtcdFailures {
         Failure told = of(failure);
         int status = Problems.unwrap(failure) instanceof AttuneException known ? Problems.status(known.code()) : 500;
         return Json.write(Map.of(
-                "error",
-                Json.object()
-                        .put("grpc_code", told.number)
-                        .put("http_code", status)
-                        .put("message", told.message)));
+                "error", told.addTo(Json.object().put("grpc_code", told.number).put("http_code", status))));
     }
 
     /** The same for calls with JSON. */
@@ -57,10 +67,8 @@ final class EtcdFailures {
         JsonNode document = Json.tree(problem.body());
         ErrorCode code = ErrorCode.valueOf(document.path("code").asText(ErrorCode.INTERNAL.name()));
         Failure told = of(code, document.path("detail").asText());
-        Bytes body = Json.write(Json.object()
-                .put("error", told.message)
-                .put("code", told.number)
-                .put("message", told.message));
+        Bytes body =
+                Json.write(told.addTo(Json.object().put("error", told.message).put("code", told.number)));
         int status =
                 switch (told.number) {
                     case OUT_OF_RANGE -> 400;
@@ -90,8 +98,9 @@ final class EtcdFailures {
             case UNAUTHENTICATED ->
                 message.equals(TOKEN) ? status(UNAUTHENTICATED, TOKEN) : status(INVALID_ARGUMENT, "user name is empty");
             case PERMISSION_DENIED -> status(PERMISSION_DENIED, "permission denied");
-            case NO_SPACE -> status(RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
-            case OVERLOADED -> status(RESOURCE_EXHAUSTED, "too many requests");
+            case NO_SPACE ->
+                status(RESOURCE_EXHAUSTED, "mvcc: database space exceeded").withDetail(message);
+            case OVERLOADED -> status(RESOURCE_EXHAUSTED, "too many requests").withDetail(message);
             case TOO_LARGE -> tooLarge(message);
             case NOT_LEADER, UNAVAILABLE -> status(UNAVAILABLE, "no leader");
             case OUTCOME_UNKNOWN, DEADLINE_EXCEEDED -> status(UNAVAILABLE, "request timed out");
@@ -110,7 +119,8 @@ final class EtcdFailures {
     /** etcd has no text for a response that is too large, so that message is passed on with the limit that it names. */
     private static Failure tooLarge(String message) {
         if (message.equals(TTL)) return status(OUT_OF_RANGE, TTL);
-        return status(INVALID_ARGUMENT, message.startsWith("response:") ? message : "request is too large");
+        return status(INVALID_ARGUMENT, message.startsWith("response:") ? message : "request is too large")
+                .withDetail(message);
     }
 
     private static String invalid(String message) {

@@ -79,7 +79,8 @@ final class GatewayJson {
                 messages.add(toMessage(document, empty));
             }
         } catch (StreamConstraintsException e) {
-            throw new AttuneException(ErrorCode.TOO_LARGE, "json: too large", e);
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE, "json: too large or too deep (expected: <= " + TOKENS_MAX + " tokens)", e);
         } catch (IOException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "json: malformed", e);
         }

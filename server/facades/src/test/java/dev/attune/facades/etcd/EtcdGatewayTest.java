@@ -221,6 +221,6 @@ final class EtcdGatewayTest {
     @Test
     void bodyWithTooManyTokens_isRefused() throws Exception {
         assertThat(post("/v3/kv/txn", "{'compare':[" + "{},".repeat(100_000) + "{}]}"))
-                .contains("request is too large");
+                .contains("\"message\":\"etcdserver: request is too large\"", "<= 200000 tokens");
     }
 }

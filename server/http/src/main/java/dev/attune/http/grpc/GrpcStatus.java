@@ -40,6 +40,14 @@ public final class GrpcStatus {
         return trailers;
     }
 
+    /** Returns the trailers of a call whose protocol prescribes the message. An empty detail is omitted. */
+    public static Map<String, String> of(int number, String message, String detail) {
+        Map<String, String> trailers = of(number, message);
+        if (!detail.isEmpty())
+            trailers.put("attune-detail", percent(detail.substring(0, Math.min(detail.length(), MESSAGE_LENGTH_MAX))));
+        return trailers;
+    }
+
     /** The trailers of a failure; one that is not ours says nothing about the inside. */
     public static Map<String, String> of(Throwable failure) {
         Throwable cause = Problems.unwrap(failure);

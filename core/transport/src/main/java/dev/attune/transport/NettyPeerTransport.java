@@ -61,6 +61,7 @@ public final class NettyPeerTransport implements PeerTransport {
 
     private final PeerOptions options;
     private final AtomicLong queuedBytes = new AtomicLong();
+    private final AtomicLong refusedFrames = new AtomicLong();
     private final AddressBook addresses;
     private final HostNames names;
     private final Handshake handshake;
@@ -164,7 +165,13 @@ public final class NettyPeerTransport implements PeerTransport {
     }
 
     SendQueueMeter createQueueMeter() {
-        return new SendQueueMeter(queuedBytes, options.queueBytesMax());
+        return new SendQueueMeter(queuedBytes, refusedFrames, options.queueBytesMax());
+    }
+
+    @Override
+    public QueueUsage measureQueues() {
+        return new QueueUsage(
+                queuedBytes.get(), SendQueueMeter.FULL_QUEUES * options.queueBytesMax(), refusedFrames.get());
     }
 
     private OutboundLink link(MemberId to) {

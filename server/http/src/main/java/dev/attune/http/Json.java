@@ -31,12 +31,15 @@ import java.util.function.Consumer;
  * unknown properties, nothing after the value. Safe for all threads.
  */
 public final class Json {
+    private static final int TOKENS_MAX = 200_000;
+    private static final long NODE_BYTES = 100;
+
     private static final JsonMapper MAPPER = JsonMapper.builder(new BodyJsonFactory(StreamReadConstraints.builder()
                     .maxNestingDepth(64)
                     .maxStringLength(Route.BODY_BYTES_CAP * 2)
                     .maxNumberLength(100)
                     .maxNameLength(4096)
-                    .maxTokenCount(200_000)
+                    .maxTokenCount(TOKENS_MAX)
                     .build()))
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -135,6 +138,13 @@ public final class Json {
         } catch (IOException e) {
             return bytes;
         }
+    }
+
+    /** Estimates the tree of a body that may be JSON from its brackets and commas, which is much faster than parsing it. */
+    static long estimateUnparsed(Bytes body) {
+        int nodes = 0;
+        for (byte each : body.unsafeArray()) if (each == ',' || each == '{' || each == '[') nodes++;
+        return NODE_BYTES * Math.min(nodes, TOKENS_MAX);
     }
 
     /** Returns the value as compact UTF-8, in slices that are encoded on demand. */

@@ -102,7 +102,8 @@ final class RequestRunner {
 
         Waiting(Request request) {
             this.request = request;
-            this.bytes = (long) request.body().size() * MemoryBudget.PARSE_WEIGHT;
+            this.bytes = Math.max(
+                    (long) request.body().size() * MemoryBudget.PARSE_WEIGHT, Json.estimateUnparsed(request.body()));
         }
 
         CompletableFuture<Reply> start() {

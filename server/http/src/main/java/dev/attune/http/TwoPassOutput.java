@@ -1,5 +1,6 @@
 package dev.attune.http;
 
+import dev.attune.http.memory.ReadAccount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
@@ -35,6 +36,7 @@ final class TwoPassOutput extends OutputStream {
     /** Returns whether the same output must be written again. */
     boolean rewindIfIncomplete() {
         if (size <= bytes.length) return false;
+        ReadAccount.reserveEncoded(size);
         bytes = new byte[size];
         size = 0;
         return true;

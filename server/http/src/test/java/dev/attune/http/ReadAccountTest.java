@@ -7,7 +7,10 @@ import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.ReadAccount;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +35,31 @@ final class ReadAccountTest {
 
         second.close();
         assertThat(memory.reads().used()).isZero();
+    }
+
+    @Test
+    void largeJson_isCountedBeforeItIsAllocated_andRefusedOnlyForReads() {
+        List<String> value = Collections.nCopies(30, "x".repeat(1_000_000));
+        CompletableFuture<Integer> unfinished = new CompletableFuture<>();
+        Supplier<CompletableFuture<Integer>> respond =
+                () -> CompletableFuture.completedFuture(Json.write(value).size());
+        new ReadAccount(memory, () -> true).run(() -> respond.get().thenCompose(size -> unfinished));
+
+        assertThat(memory.reads().used()).isGreaterThan(30_000_000);
+        assertThat(new ReadAccount(memory, () -> true).run(respond))
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("memory for reads");
+        assertThat(open().run(respond)).isCompleted();
+        unfinished.complete(0);
+        assertThat(memory.reads().used()).isZero();
+    }
+
+    @Test
+    void sendQueuesToOtherMembers_reduceTheMemoryForReads() {
+        memory.recordPeerQueues(95_000_000, 128_000_000, 0);
+
+        assertThat(memory.reads().limit()).isEqualTo(5_000_000);
     }
 
     @Test

@@ -135,6 +135,19 @@ class RequestMemoryTest {
     }
 
     @Test
+    void denseJson_isCountedAtTheSizeOfItsTree() throws IOException {
+        String body = "[" + "{},".repeat(40_000) + "{}]";
+        try (Wire wire = running.connect()) {
+            wire.send(PUT + body.length() + "\n\n" + body);
+            await().until(() -> handling.size() == 1);
+
+            assertThat(memory.parsing().used()).isGreaterThanOrEqualTo(Json.estimateTreeBytes(Bytes.utf8(body)));
+            handling.get(0).complete(Reply.empty(204));
+        }
+        awaitAllReleased();
+    }
+
+    @Test
     void lateOverload_isRetriedInsteadOfReturned() throws IOException {
         try (Wire wire = running.connect()) {
             wire.send(PUT + LARGE + "\n\n" + "x".repeat(LARGE));

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.scrape;
 
+import dev.attune.config.format.ParseMeter;
 import dev.attune.model.signal.Measurement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +16,8 @@ import java.util.TreeMap;
  */
 final class PrometheusText {
     private static final int LINE_LABELS_MAX = 256;
-    // A label or bucket of a few characters takes about 150 bytes.
+    // A label or bucket of a few characters.
+    private static final long ELEMENT_BYTES = 150;
     private static final long ELEMENTS_MAX = Runtime.getRuntime().maxMemory() / 2_048;
 
     private final Map<String, String> types = new TreeMap<>();
@@ -40,6 +42,11 @@ final class PrometheusText {
 
     /** Reads a text, and no more than {@code most} samples of it. */
     static Page read(String text, int most) {
+        return ParseMeter.measureDelivery(() -> parse(text, most));
+    }
+
+    private static Page parse(String text, int most) {
+        ParseMeter.count(text.length());
         PrometheusText page = new PrometheusText(most);
         int from = 0;
         while (from < text.length()) {
@@ -174,7 +181,7 @@ final class PrometheusText {
             String bound = without.remove("le");
             if (bound == null) throw new IllegalArgumentException("a bucket without le");
             Series series = new Series(name.substring(0, name.length() - suffix.length()), without);
-            elements += buckets.containsKey(series) ? 1 : labels.size();
+            countElements(buckets.containsKey(series) ? 1 : labels.size());
             buckets.computeIfAbsent(series, none -> new TreeMap<>()).put(number(bound), value);
             return;
         }
@@ -204,8 +211,13 @@ final class PrometheusText {
         });
     }
 
+    private void countElements(int count) {
+        elements += count;
+        ParseMeter.count((count + 1) * ELEMENT_BYTES);
+    }
+
     private void add(String name, SortedMap<String, String> labels, Measurement.Value value) {
-        elements += labels.size();
+        countElements(labels.size());
         measurements.add(new Measurement(name, labels, 0, value));
     }
 }

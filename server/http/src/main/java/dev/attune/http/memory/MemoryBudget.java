@@ -2,6 +2,7 @@ package dev.attune.http.memory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -45,6 +46,9 @@ public final class MemoryBudget {
     private final MemoryShare documents;
     private final MemoryShare bulk;
     private final MemoryShare settings;
+    private final AtomicLong peerBytesMax = new AtomicLong();
+    private final MemoryShare peers = new MemoryShare("peers", peerBytesMax::get);
+    private final Reservation peerQueues = peers.reservation();
     private final BulkRequestQueue bulkRequests;
     private final BulkRequestQueue bulkWrites;
     private final BulkRequestQueue rolloutSteps;
@@ -77,7 +81,7 @@ public final class MemoryBudget {
         scrapes = share("scrapes", bytes, rest, 4);
         List<MemoryShare> fixed =
                 List.of(requests, parsing, writes, responses, files, updates, signals, exports, scrapes);
-        LongSupplier unused = () -> Math.max(0, rest.getAsLong() - sumUsed(fixed));
+        LongSupplier unused = () -> Math.max(0, rest.getAsLong() - sumUsed(fixed) - peers.used());
         reads = new MemoryShare("reads", () -> Math.min(rest.getAsLong() / 100 * 12, unused.getAsLong()));
         bulk = new MemoryShare(
                 "bulk",
@@ -89,7 +93,7 @@ public final class MemoryBudget {
                 () -> Math.max(
                         DOCUMENT_BYTES_MIN,
                         Math.min(rest.getAsLong() / 4, unused.getAsLong() - reads.used() - bulk.used())));
-        shares = Stream.of(List.of(settings), lasting, fixed, List.of(reads, bulk, documents))
+        shares = Stream.of(List.of(settings), lasting, fixed, List.of(peers, reads, bulk, documents))
                 .flatMap(List::stream)
                 .toList();
         bulkRequests = new BulkRequestQueue(bulk);
@@ -220,6 +224,13 @@ public final class MemoryBudget {
     /** The files that requests parse, and the schemas that they compile. */
     public MemoryShare documents() {
         return documents;
+    }
+
+    /** Records the use of the send queues to other members. The transport enforces their limit. Call this from one thread. */
+    public void recordPeerQueues(long bytes, long bytesMax, long refused) {
+        peerBytesMax.set(bytesMax);
+        peerQueues.resize(bytes);
+        while (peers.refused() < refused) peers.countRefusal();
     }
 
     BulkRequestQueue bulkRequests() {

@@ -27,6 +27,7 @@ public final class ReadAccount {
     private final BooleanSupplier readOnly;
     private final BulkRequestQueue writeQueue;
     private final Reservation held;
+    private final Reservation encoded;
     private final long startNanos = System.nanoTime();
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private volatile boolean closed;
@@ -47,6 +48,7 @@ public final class ReadAccount {
         this.readOnly = readOnly;
         this.queue = memory.bulkRequests();
         this.held = memory.reads().reservation();
+        this.encoded = memory.reads().reservation();
     }
 
     /** Creates the account of a rollout's automatic step, which waits only for other such steps. */
@@ -82,6 +84,19 @@ public final class ReadAccount {
         if (account == null) return CompletableFuture.completedFuture(null);
         CompletableFuture<Void> admitted = account.add(heapBytes / MemoryBudget.READ_WEIGHT);
         return admitted.isDone() ? admitted : propagate(admitted.thenRunAsync(() -> {}, LargeWork::execute));
+    }
+
+    /**
+     * Counts a large response that the caller's request is about to allocate, until the share for responses takes over. Fails with
+     * {@code OVERLOADED} if the request only reads, and other such responses have already overdrawn the share.
+     */
+    public static void reserveEncoded(long size) {
+        ReadAccount account = current();
+        if (account == null) return;
+        MemoryShare share = account.memory.reads();
+        account.encoded.resize(Math.max(size, account.encoded.bytes()));
+        long others = share.used() - account.held.bytes() - account.encoded.bytes();
+        if (others > account.memory.responses().idleLimit() && account.readOnly.getAsBoolean()) throw share.refusal();
     }
 
     /**
@@ -174,6 +189,7 @@ public final class ReadAccount {
     /** Releases the memory and the turn. Later reads are not counted. */
     public void close() {
         closed = true;
+        encoded.close();
         release();
     }
 
@@ -186,6 +202,7 @@ public final class ReadAccount {
             turn = null;
             bytes = 0;
             held.resize(0);
+            encoded.resize(0);
         }
         if (taken != null) entered.leave(taken);
     }

@@ -167,9 +167,16 @@ public final class NodeCore implements AutoCloseable {
         startBackgroundWork(parts);
     }
 
+    private void updateMemoryUse(PeerTransport transport) {
+        documents.releaseCollected();
+        PeerTransport.QueueUsage queues = transport.measureQueues();
+        host.memory().recordPeerQueues(queues.bytes(), queues.bytesMax(), queues.refused());
+    }
+
     private void startBackgroundWork(Parts parts) {
         ParseMeter.install(documents);
-        threads.timer().scheduleWithFixedDelay(documents::releaseCollected, 1, 1, TimeUnit.SECONDS);
+        PeerTransport transport = parts.transport();
+        threads.timer().scheduleWithFixedDelay(() -> updateMemoryUse(transport), 0, 1, TimeUnit.SECONDS);
         if (parts.replica())
             threads.timer()
                     .scheduleWithFixedDelay(replica::probe, 0, ReplicaMonitor.PROBE_MILLIS, TimeUnit.MILLISECONDS);

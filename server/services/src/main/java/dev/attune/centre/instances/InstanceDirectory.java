@@ -111,7 +111,11 @@ public final class InstanceDirectory implements InstanceReader {
     }
 
     CompletableFuture<FleetView<List<InstanceRecord>>> list(Selection selection, ReadLevel level) {
-        return query(selection, new InstanceQuery.Statuses(), level)
+        var memory = new ResultMemory<>(new InstanceQuery.Statuses(), UnaryOperator.identity());
+        // A request retains the list after the query has ended.
+        return queryNodes(selection, level, memory)
+                .thenCompose(view -> ReadAccount.reserve(memory.held.bytes()).thenApply(reserved -> view))
+                .whenComplete((done, failure) -> memory.held.close())
                 .thenApply(view -> view.map(parts -> parts.stream()
                         .flatMap(part -> Arrays.stream(part.result))
                         .sorted(InstancePage.INSTANCE_ORDER)
@@ -128,6 +132,12 @@ public final class InstanceDirectory implements InstanceReader {
     public <R> CompletableFuture<FleetView<List<Part<R>>>> query(
             Selection selection, InstanceQuery<R> query, ReadLevel level, UnaryOperator<R> compact) {
         ResultMemory<R> memory = new ResultMemory<>(query, compact);
+        return queryNodes(selection, level, memory).whenComplete((done, failure) -> memory.held.close());
+    }
+
+    private <R> CompletableFuture<FleetView<List<Part<R>>>> queryNodes(
+            Selection selection, ReadLevel level, ResultMemory<R> memory) {
+        InstanceQuery<R> query = memory.query;
         CompletableFuture<FleetView<List<Part<R>>>> view = AnnouncedNodes.read(keyspace, selection.scope, level)
                 .thenComposeAsync(
                         announced -> {
@@ -160,7 +170,7 @@ public final class InstanceDirectory implements InstanceReader {
                                             });
                         },
                         workers);
-        return ReadAccount.propagate(view).whenComplete((done, failure) -> memory.held.close());
+        return ReadAccount.propagate(view);
     }
 
     private <R> CompletableFuture<Optional<NodeResult<R>>> queryNode(

@@ -22,6 +22,7 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
+import dev.attune.http.memory.ReadAccount;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
@@ -290,6 +291,20 @@ final class InstanceDirectoryTest {
         assertThatThrownBy(this::list).hasMessageContaining("The list of instances needs more than");
         assertThat(first.directory.local().memory().responses().used()).isZero();
         assertThat(service.countTouched(ADA, FILE).join().value()).isEqualTo(20);
+    }
+
+    @Test
+    void listThatARequestRetains_staysCountedUntilTheRequestEnds() {
+        second.connect("b", 1_000);
+        advance(1);
+        MemoryBudget memory = first.directory.local().memory();
+
+        CompletableFuture<Long> counted = new ReadAccount(memory, () -> true).run(() -> first.directory
+                .list("prod", "orders", ReadLevel.STALE)
+                .thenApply(view -> memory.reads().used()));
+
+        assertThat(counted.join()).isGreaterThan(100_000);
+        assertThat(memory.reads().used() + memory.responses().used()).isZero();
     }
 
     @Test

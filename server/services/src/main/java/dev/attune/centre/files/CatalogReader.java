@@ -110,13 +110,14 @@ public final class CatalogReader {
     }
 
     private CompletableFuture<Void> visit(KeyRange range, ReadLevel level, Consumer<Coordinate> files) {
-        // Asynchronous, so that many applications do not deepen the stack.
+        // Asynchronous, so that many applications do not hold a thread.
+        // After the first read, this node's state is recent enough.
         return findFirst(range, level)
                 .thenComposeAsync(
                         first -> {
                             if (first.isEmpty()) return completedFuture(null);
                             Coordinate any = first.get();
-                            return store.range(FileKeys.pointers(any.environment(), any.application()), level)
+                            return store.range(FileKeys.pointers(any.environment(), any.application()), ReadLevel.STALE)
                                     .thenCompose(pointers -> {
                                         for (KeyValue each : pointers)
                                             if (!Pointer.decode(each).served().isEmpty())
@@ -127,7 +128,7 @@ public final class CatalogReader {
                                                         range(any.environment(), any.application())
                                                                 .end(),
                                                         range.end()),
-                                                level,
+                                                ReadLevel.STALE,
                                                 files);
                                     });
                         },

@@ -444,6 +444,10 @@ public final class FileService {
                 .thenApply(found -> found.only(name -> caller.rights().allows(Verb.READ, environment, name, "")));
     }
 
+    FileWrites writes() {
+        return writes;
+    }
+
     /** Skips from name to name: one small read for each, whatever lies below it. */
     private CompletableFuture<NameListing> names(
             KeyRange all, ReadLevel level, Function<Bytes, String> name, Function<String, KeyRange> below) {

@@ -33,13 +33,22 @@ public final class FileWalker {
     }
 
     private CompletableFuture<Boolean> environment(String environment, Optional<String> application, Visitor visitor) {
-        CompletableFuture<List<String>> applications = application.isPresent()
-                ? CompletableFuture.completedFuture(List.of(application.get()))
-                : files.applications(caller, environment, ReadLevel.LINEARIZABLE)
-                        .thenApply(NameListing::names);
-        return applications.thenCompose(
-                all -> each(all.iterator(), name -> files.list(caller, environment, name, ReadLevel.LINEARIZABLE)
-                        .thenCompose(listing -> each(listing.files().iterator(), visitor::visit))));
+        if (application.isPresent())
+            return visitApplication(environment, application.get(), ReadLevel.LINEARIZABLE, visitor);
+        // One round trip to the leader, however many applications there are.
+        return files.applications(caller, environment, ReadLevel.LINEARIZABLE)
+                .thenCompose(all -> each(
+                        all.names().iterator(),
+                        name -> visitApplication(environment, name, ReadLevel.atLeast(all.revision()), visitor)));
+    }
+
+    private CompletableFuture<Boolean> visitApplication(
+            String environment, String application, ReadLevel level, Visitor visitor) {
+        // Asynchronous, so that a long walk lets other requests use the thread.
+        return files.list(caller, environment, application, level)
+                .thenComposeAsync(
+                        listing -> each(listing.files().iterator(), visitor::visit),
+                        files.writes().workers());
     }
 
     private static <T> CompletableFuture<Boolean> each(Iterator<T> all, Function<T, CompletableFuture<Boolean>> visit) {

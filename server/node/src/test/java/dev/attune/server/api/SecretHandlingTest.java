@@ -159,7 +159,11 @@ final class SecretHandlingTest extends SharedNodeFixture {
                 "from/apps/a",
                 copied.replaceFirst(".{9}}", ""),
                 "from/apps/c",
-                "password: " + MASK);
+                "password: " + MASK,
+                "from/apps/d",
+                "password: \"" + "\\u2022".repeat(6) + "\"",
+                "from/apps/e",
+                "password: \"\\x7bsealed:1.k1\"");
 
         for (var each : unusable.entrySet()) {
             String file = each.getKey() + "/files/copy.yaml";

@@ -20,7 +20,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Digests;
 import dev.attune.model.kv.Compare;
-import dev.attune.model.text.TextFile;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -271,7 +270,6 @@ final class ReleaseGate {
     private CompletableFuture<Void> requireUsableSecrets(FileSnapshot snapshot, Document content) {
         UnusableSecrets unusable = UnusableSecrets.find(writes.secrets(), snapshot.file(), content);
         if (unusable.isEmpty()) return CompletableFuture.completedFuture(null);
-        return writes.readCurrentContent(snapshot)
-                .thenAccept(current -> unusable.requireAllIn(TextFile.shown(current)));
+        return writes.readCurrentContent(snapshot).thenAccept(unusable::requireAllIn);
     }
 }

@@ -99,6 +99,22 @@ final class RoundTripTest {
     }
 
     @Test
+    void schemaOfTheTarget_appliesToAnImport_andIsRemovedOnlyOnRequest() throws Exception {
+        centre.ok("size: 50", "put", "unchecked/orders/a.yaml");
+        centre.ok("", "export", "unchecked", "unchecked.zip");
+        centre.ok("size: 1", "put", "checked/orders/a.yaml");
+        centre.ok("{\"properties\": {\"size\": {\"maximum\": 10}}}", "put", "checked/orders/s.json");
+        centre.ok("", "settings", "file", "checked/orders/a.yaml", "--schema", "s.json");
+
+        assertThat(centre.refused("", "import-env", "checked", "unchecked.zip"))
+                .contains("size", "nothing was imported");
+        assertThat(centre.ok("", "get", "checked/orders/a.yaml")).contains("size: 1");
+
+        centre.ok("", "import-env", "checked", "unchecked.zip", "--replace-settings");
+        assertThat(centre.ok("", "get", "checked/orders/a.yaml")).contains("size: 50");
+    }
+
+    @Test
     void anotherCentre_takesItWithTheKeyOfTheSecrets_andRefusesItWholeWithout() throws Exception {
         centre.ok("", "export", "full", "moved.zip");
         try (OneNode stranger = OneNode.start(directory, "stranger", "k1 " + Centre.key(7))) {

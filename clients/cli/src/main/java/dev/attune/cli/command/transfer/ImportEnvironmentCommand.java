@@ -41,7 +41,8 @@ public final class ImportEnvironmentCommand implements Callable<Integer> {
             names = "--replace-settings",
             description =
                     "Replace the approvals, freezes, retention and tuning budgets of ENV with those of the export. By"
-                            + " default, these settings are imported only if ENV has no settings yet.")
+                            + " default, these settings are imported only if ENV has no settings yet."
+                            + " This option also removes a file's schema if the export gives it none.")
     boolean replaceSettings;
 
     @Option(
@@ -58,6 +59,7 @@ public final class ImportEnvironmentCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Path path = context.workingDirectory().resolve(source);
         ImportedEnvironment imported = form.form.read(form.options(environment), path);
+        if (!replaceSettings) imported = imported.withoutSchemaRemovals();
         SourceClient client = form.connect(context, environment, ImportSource.locate(path));
         ApplyPlan plan =
                 new ApplyPlanner(client, imported, context.terminal()).plan(ApplyPlanner.PruneRule.NEVER, !dryRun);

@@ -21,6 +21,10 @@ final class MarkedLine {
     private static final Pattern BASE64_END =
             Pattern.compile("(?=.*[A-Z])(?=.*[a-z])(?:[A-Za-z0-9+/]{4})*+[A-Za-z0-9+/]{3}=|[\\w+/-]++==");
 
+    /** A full line of wrapped Base64, and its last line. Many complete secrets have 64 letters and digits, so they do not match. */
+    private static final Pattern WRAPPED_BASE64 = Pattern.compile(
+            "(?:[A-Za-z0-9+/]{76}|(?=.*[+/])[A-Za-z0-9+/]{64})\n(?:[A-Za-z0-9+/]{4})*+[A-Za-z0-9+/]{3}=");
+
     private static final Pattern HERE_DOCUMENT = Pattern.compile("<<[-~]?[ \\t]?[\"']?(\\w++)");
 
     private final String previous;
@@ -72,6 +76,7 @@ final class MarkedLine {
     boolean endsSecretInProperties() {
         if (secret.endsWith("\\")) return true;
         return !opensPem()
+                && !isWrappedBase64()
                 && (isBeforeBoundary()
                         || next.strip().startsWith("!")
                         || isBeforeLikeSetting()
@@ -108,6 +113,7 @@ final class MarkedLine {
         return inQuotes
                 || opensQuote
                 || opensPem()
+                || isWrappedBase64()
                 || HERE_DOCUMENT.matcher(value).matches()
                 || value.chars().allMatch(c -> "{[(".indexOf(c) >= 0)
                 || secret.endsWith("\\");
@@ -115,6 +121,10 @@ final class MarkedLine {
 
     private static boolean closes(String text, String quote) {
         return text.replace("\\\\", "").replace("\\" + quote, "").contains(quote);
+    }
+
+    private boolean isWrappedBase64() {
+        return WRAPPED_BASE64.matcher(secret.strip() + "\n" + next.strip()).matches();
     }
 
     private boolean opensPem() {

@@ -112,6 +112,17 @@ final class SecretMarksTest {
                 .hasMessageContaining("secret only as a whole");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a.env", "a.properties"})
+    void lastLineOfWrappedBase64_isNotTakenForASetting(String file) {
+        for (String line : List.of("aB3d".repeat(19), "aB3/".repeat(16)))
+            assertThatThrownBy(() -> encrypt(file, Bytes.utf8("A={secret}" + line + "\nQ7E=\n")))
+                    .hasMessageContaining("secret");
+        assertThat(encrypt(file, Bytes.utf8("A={secret}" + "aB3d".repeat(16) + "\nURL=\n"))
+                        .text())
+                .endsWith("\nURL=\n");
+    }
+
     @Test
     void placeholdersAndEscapes_areNoMarks() {
         String content = "a=${secret}x\nb={{secret}}\nc=/api/\\u007bsecret}/x\n";

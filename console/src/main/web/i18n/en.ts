@@ -449,6 +449,7 @@ export const en = {
   exportZip: "Export as zip",
   unusedKeys: "Unused keys",
   fileDeletion: "File deleted",
+  historyGap: "Gap in history",
   canaryPromotion: "Canary promoted",
   deletedFiles: "Deleted files",
   description: "Description",

@@ -437,6 +437,7 @@ export const zh: Words = {
   exportZip: "导出为 zip",
   unusedKeys: "未使用的配置项",
   fileDeletion: "文件已删除",
+  historyGap: "历史缺失",
   canaryPromotion: "灰度转全量",
   deletedFiles: "已删除的文件",
   description: "描述",

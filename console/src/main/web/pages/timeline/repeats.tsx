@@ -31,6 +31,7 @@ export function Repeats({ repeats = 1, since }: Repetition) {
 /** Names a timeline entry that is not an ordinary release. */
 export function EventPill({ what }: { what: string }) {
   if (what === "DELETED") return <Pill tone="warning" label={t.fileDeletion} />;
+  if (what === "GAP") return <Pill tone="warning" label={t.historyGap} />;
   if (["", "NORMAL", "ROLLBACK", "TUNING"].includes(what)) return <KindPill kind={what} />;
   return <Pill {...(what in t.phases ? { tone: "idle", label: translate(t.phases, what) } : decisionStatus(what))} />;
 }

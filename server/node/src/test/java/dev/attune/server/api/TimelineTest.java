@@ -96,6 +96,28 @@ final class TimelineTest extends SharedNodeFixture {
     }
 
     @Test
+    void purgedRelease_isShownAsAGap() throws Exception {
+        String file = "purged/apps/orders/files/a.yaml";
+        for (int value : List.of(1, 2, 1)) step("PUT", file, "v: " + value);
+        step("DELETE", file + "/releases/2", "");
+
+        for (int limit : List.of(1, 50))
+            assertThat(listEvents("purged", limit)).containsExactly("NORMAL >", "GAP >", "NORMAL >1");
+        assertThat(listValues("purged")).containsExactly("NORMAL 1", "GAP ", "NORMAL 1");
+    }
+
+    @Test
+    void keyTimeline_readsTheDeclaredFormat() throws Exception {
+        String file = "declared/apps/orders/files/a.conf";
+        step("PUT", file + "/settings", "{\"format\": \"properties\"}");
+        step("PUT", file, "v=1");
+
+        assertThat(callEnvs("GET", "declared/apps/orders/tune/timeline?file=a.conf&key=v", "")
+                        .findValuesAsText("value"))
+                .containsExactly("1");
+    }
+
+    @Test
     void abortedCreation_isNoDeletion_butADeletingRolloutIs() throws Exception {
         String files = "\"files\": [{\"application\": \"orders\", \"file\": \"a.yaml\", ";
         step(

@@ -25,6 +25,20 @@ public record TimelineEntry(
         List<KeyDiff.Entry> keys,
         Origin by,
         String outcome) {
+    /** Names an entry that stands for a release which was current and has been deleted from the history. */
+    public static final String GAP = "GAP";
+
+    /** Returns the text of a {@link #GAP} entry. */
+    public static String describeGap(long release) {
+        return "Release " + release
+                + " was current until this time. It was purged or removed by retention, so its values are unknown.";
+    }
+
+    /** Returns the entry for the missing release that this entry replaced. */
+    TimelineEntry toGap() {
+        return new TimelineEntry(atMillis, file, GAP, "", describeGap(replaced), 0, 0, List.of(), Origin.NONE, "");
+    }
+
     /**
      * What brought a release.
      *

@@ -222,6 +222,7 @@ public final class TimelineService {
         private long comparedBytes;
         private long resultBytes;
         private boolean full;
+        private int gaps;
 
         KeyComparison(Principal caller, Reservation memory) {
             this.memory = memory;
@@ -234,8 +235,8 @@ public final class TimelineService {
             for (TimelineEntry each : page.entries) all = all.thenCompose(earlier -> add(each));
             return all.thenApply(last -> new Page(
                     done,
-                    done.size() < page.entries.size()
-                            ? page.entries.get(done.size()).atMillis() + 1
+                    done.size() - gaps < page.entries.size()
+                            ? page.entries.get(done.size() - gaps).atMillis() + 1
                             : page.beforeMillis));
         }
 
@@ -244,13 +245,23 @@ public final class TimelineService {
             return readKeys(entry.file(), entry.replaced())
                     .thenCompose(before ->
                             readKeys(entry.file(), entry.number()).thenApply(after -> KeyDiff.between(before, after)))
-                    .exceptionally(failure -> {
-                        // A release may have been purged, or removed by retention.
-                        if (Problems.unwrap(failure) instanceof AttuneException known
-                                && known.code() == ErrorCode.NOT_FOUND) return List.of();
-                        throw new CompletionException(Problems.unwrap(failure));
-                    })
-                    .thenAccept(keys -> append(entry, keys));
+                    .handle((keys, failure) -> {
+                        if (failure == null) append(entry, keys);
+                        else if (Problems.unwrap(failure) instanceof AttuneException known
+                                && known.code() == ErrorCode.NOT_FOUND) appendWithGap(entry);
+                        else throw new CompletionException(Problems.unwrap(failure));
+                        return null;
+                    });
+        }
+
+        /** Adds an entry whose predecessor was purged, or removed by retention. */
+        private void appendWithGap(TimelineEntry entry) {
+            int before = done.size();
+            append(entry, List.of());
+            boolean tookEffect = entry.number() == 0 || entry.outcome().equals(ReleaseOutcome.State.RELEASED.word());
+            if (done.size() == before || !tookEffect || entry.replaced() == 0) return;
+            done.add(entry.toGap());
+            gaps++;
         }
 
         private boolean mayEndBefore(TimelineEntry entry) {

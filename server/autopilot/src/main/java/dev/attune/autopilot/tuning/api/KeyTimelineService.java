@@ -15,6 +15,7 @@ import dev.attune.centre.files.ReleaseOutcome;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.secrets.Secrets;
+import dev.attune.centre.timeline.TimelineEntry;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.model.AttuneException;
@@ -23,7 +24,9 @@ import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -80,9 +83,18 @@ public final class KeyTimelineService {
     private static List<Line> released(List<PolicyQueryService.Released> releases) {
         List<Line> lines = new ArrayList<>();
         PolicyQueryService.Released before = null;
+        NavigableSet<Long> numbers = new TreeSet<>();
+        for (PolicyQueryService.Released each : releases) if (each.number() > 0) numbers.add(each.number());
         for (PolicyQueryService.Released each : releases) {
             String value = Objects.requireNonNullElse(each.value(), "");
-            if (before != null && Objects.equals(each.value(), before.value())) continue;
+            // Releases below the lowest number may exist, but were not read.
+            if (before != null
+                    && each.outcome() == ReleaseOutcome.State.RELEASED
+                    && each.replaced() > numbers.first()
+                    && !numbers.contains(each.replaced()))
+                lines.add(new Line(
+                        each.timeMillis(), TimelineEntry.GAP, "", TimelineEntry.describeGap(each.replaced()), 0));
+            else if (before != null && Objects.equals(each.value(), before.value())) continue;
             if (each.outcome() != ReleaseOutcome.State.RELEASED) {
                 // An event without a value, so that the line of values follows what was current.
                 String text = Secrets.mask(value) + " (release " + each.number() + ", "

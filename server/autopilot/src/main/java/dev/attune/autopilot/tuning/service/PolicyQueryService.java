@@ -289,7 +289,8 @@ public final class PolicyQueryService {
             String author,
             String message,
             @Nullable String value,
-            ReleaseOutcome.State outcome) {}
+            ReleaseOutcome.State outcome,
+            long replaced) {}
 
     /** Returns a key in the newest releases of a file, in the order of their times. */
     public CompletableFuture<List<Released>> released(Coordinate file, String key, long latest, int limit) {
@@ -302,7 +303,7 @@ public final class PolicyQueryService {
             return reads.each(range, limit, ReadLevel.STALE, each -> {
                         StoredRelease stored = StoredRelease.decode(each);
                         outcomes.add(stored);
-                        read.put(stored.release().number(), summarize(file, key, stored.release(), length));
+                        read.put(stored.release().number(), summarize(file, key, stored, length));
                     })
                     .thenCompose(done -> outcomes.resolve(reads, ReadLevel.STALE, rollouts))
                     .thenApply(resolved -> read.entrySet().stream()
@@ -314,9 +315,11 @@ public final class PolicyQueryService {
 
     /** Keeps the value of the key but not the content, which may be large. */
     private static Function<ReleaseOutcome, Stream<Released>> summarize(
-            Coordinate file, String key, Release release, AtomicLong length) {
-        Map<String, String> keys = Documents.keys(file.file(), release.text());
-        String value = keys == null ? null : keys.get(key);
+            Coordinate file, String key, StoredRelease stored, AtomicLong length) {
+        Release release = stored.release();
+        String value = Documents.findKeys(file.file(), stored.formatOf(file.file()), release.text())
+                .orElse(Map.of())
+                .get(key);
         if (value != null && length.addAndGet(value.length()) > VALUES_LENGTH_MAX)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
@@ -327,7 +330,15 @@ public final class PolicyQueryService {
         String author = release.author();
         String message = release.message();
         return outcome -> Stream.concat(
-                Stream.of(new Released(number, outcome.timeMillis(), kind, author, message, value, outcome.state())),
+                Stream.of(new Released(
+                        number,
+                        outcome.timeMillis(),
+                        kind,
+                        author,
+                        message,
+                        value,
+                        outcome.state(),
+                        outcome.replaced())),
                 Stream.ofNullable(outcome.deletion()).map(PolicyQueryService::toReleased));
     }
 
@@ -339,7 +350,8 @@ public final class PolicyQueryService {
                 deletion.author(),
                 deletion.message(),
                 null,
-                ReleaseOutcome.State.RELEASED);
+                ReleaseOutcome.State.RELEASED,
+                deletion.release());
     }
 
     /** Reads further decisions if they fit. Each decision repeats the value of its key several times. */

@@ -94,6 +94,8 @@ final class RolloutController {
 
         List<FilePointerState> files = List.of();
         List<String> unreachable = List.of();
+        // The nodes whose instances are missing from the targets, even if the nodes respond later.
+        List<String> omitted = List.of();
 
         /** Takes a poll, and returns the instances that count as connected. */
         Set<InstanceRef> update(FleetView<FleetCensus.Poll> poll) {
@@ -103,11 +105,13 @@ final class RolloutController {
 
         /** Adds the unreachable nodes to the reason of a commit. */
         Transition annotate(Transition transition) {
-            if (unreachable.isEmpty()
+            SortedSet<String> nodes = new TreeSet<>(unreachable);
+            nodes.addAll(omitted);
+            if (nodes.isEmpty()
                     || !(transition instanceof Transition.Move move)
                     || move.next().phase() != Phase.COMMITTED) return transition;
             RolloutRecord next = move.next();
-            String note = "instances on unreachable nodes may lack the release: " + String.join(", ", unreachable);
+            String note = "instances on unreachable nodes may lack the release: " + String.join(", ", nodes);
             return new Transition.Move(
                     next.withPaused(next.paused(), next.reason().isEmpty() ? note : note + "; " + next.reason()),
                     move.pointers(),
@@ -178,6 +182,7 @@ final class RolloutController {
         } else if (hasRoomForTargets(targets.size() - rollout.targets().size())) {
             one.concerned = targets;
             one.update(view);
+            one.omitted = one.unreachable;
         } else {
             String reason = String.valueOf(host.memory().rollouts().refusal().getMessage());
             if (first) LOG.warn("event=rollout-awaits-memory rollout={} instances={}", record.number(), targets.size());

@@ -110,8 +110,12 @@ public final class RolloutJson {
                 .map(each -> each.progress().notInEffect())
                 .filter(each -> !each.isEmpty())
                 .toList();
+        // The targets of older rollouts are deleted, but their records retain the number.
+        int targets = rollout.targets().isEmpty()
+                ? rollout.record().targets()
+                : rollout.targets().size();
         return new RolloutResponse(
-                toInfo(rollout.record(), rollout.targets().size()),
+                toInfo(rollout.record(), targets),
                 states,
                 inactive.isEmpty() ? null : new RolloutResponse.NotInEffect(inactive.size(), inactive.get(0)),
                 emptyToNull(assessments));

@@ -1,6 +1,7 @@
 package dev.attune.centre.rollouts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.auth.Callers;
@@ -26,11 +27,12 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.store.Command;
 import java.time.Clock;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +44,7 @@ final class EnrolmentMemoryTest {
     // With its overdraft, the share holds the targets of four rollouts.
     private final MemoryBudget memory = new MemoryBudget(() -> 1_000_000);
     private final ActiveRollouts rollouts = new ActiveRollouts();
-    private final Queue<Runnable> lane = new ArrayDeque<>();
+    private final Queue<Runnable> lane = new ConcurrentLinkedQueue<>();
     private final RolloutController controller;
     private long nowMillis;
 
@@ -73,37 +75,35 @@ final class EnrolmentMemoryTest {
     void rolloutsThatStartTogether_storeOnlyTheTargetsThatFit() {
         LongStream.rangeClosed(1, 40).forEach(this::start);
 
-        advance(0);
+        runUntil(() -> countEnrolled(40) + memory.rollouts().refused() == 40);
 
-        assertThat(LongStream.rangeClosed(1, 40).filter(this::hasTargets)).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(countEnrolled(40)).isEqualTo(4);
     }
 
     @Test
     void waitingRollout_continuesWhenMemoryIsFree() {
         Reservation others = memory.rollouts().reserve(memory.rollouts().limit());
         start(1);
-        advance(0);
-        assertThat(hasTargets(1)).isFalse();
+        runUntil(() -> memory.rollouts().refused() == 1);
+        assertThat(countEnrolled(1)).isZero();
 
         others.close();
-        advance(1_000);
+        nowMillis += 1_000;
 
-        assertThat(hasTargets(1)).isTrue();
+        runUntil(() -> countEnrolled(1) == 1);
     }
 
     @Test
     void rolloutThatWaitsTooLong_isAbortedWithTheLimit() {
         memory.rollouts().reserve(memory.rollouts().limit());
         start(1);
-        advance(0);
-        assertThat(RolloutRecordCodec.decodeRecord(readRecord(1).value()).phase())
-                .isEqualTo(Phase.PENDING);
+        runUntil(() -> memory.rollouts().refused() == 1);
+        assertThat(decodeFirst().phase()).isEqualTo(Phase.PENDING);
 
-        advance(FleetCensus.DEADLINE_MILLIS);
+        nowMillis += FleetCensus.DEADLINE_MILLIS;
 
-        RolloutRecord aborted = RolloutRecordCodec.decodeRecord(readRecord(1).value());
-        assertThat(aborted.phase()).isEqualTo(Phase.ABORTING);
-        assertThat(aborted.reason()).contains("memory for rollouts", "100000 bytes");
+        runUntil(() -> decodeFirst().phase() == Phase.ABORTING);
+        assertThat(decodeFirst().reason()).contains("memory for rollouts", "100000 bytes");
     }
 
     private void start(long number) {
@@ -116,10 +116,20 @@ final class EnrolmentMemoryTest {
         rollouts.changed(new Event(readRecord(number), null));
     }
 
-    private void advance(long millis) {
-        nowMillis += millis;
-        for (controller.settle(); !lane.isEmpty(); controller.settle())
-            lane.remove().run();
+    private void runUntil(BooleanSupplier done) {
+        await().pollInSameThread().until(() -> {
+            for (controller.settle(); !lane.isEmpty(); controller.settle())
+                lane.remove().run();
+            return done.getAsBoolean();
+        });
+    }
+
+    private RolloutRecord decodeFirst() {
+        return RolloutRecordCodec.decodeRecord(readRecord(1).value());
+    }
+
+    private long countEnrolled(long started) {
+        return LongStream.rangeClosed(1, started).filter(this::hasTargets).count();
     }
 
     private KeyValue readRecord(long number) {

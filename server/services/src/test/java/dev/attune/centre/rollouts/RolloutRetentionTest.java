@@ -6,6 +6,7 @@ import dev.attune.centre.files.RolloutIndexCache;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.keyspace.StoreKeyspace;
+import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
@@ -50,6 +51,13 @@ final class RolloutRetentionTest {
         all.forEach(retention::add);
         for (Operation each : retention.outdated()) ranges.add(((Operation.Delete) each).range());
         return ranges;
+    }
+
+    @Test
+    void rolloutWhoseTargetsWereRemoved_stillShowsTheirNumber() {
+        Rollout old = new Rollout(at(1, Phase.COMMITTED, 1), 1, new TreeMap<>());
+
+        assertThat(Json.write(RolloutJson.toResponse(old, List.of())).toUtf8()).contains("\"targets\":1,");
     }
 
     @Test

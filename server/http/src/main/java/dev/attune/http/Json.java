@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
@@ -32,13 +33,16 @@ import java.util.function.Consumer;
  */
 public final class Json {
     private static final int TOKENS_MAX = 200_000;
+    private static final int DEPTH_MAX = 64;
+    private static final int DIGITS_MAX = 100;
+    private static final int NAME_LENGTH_MAX = 4096;
     private static final long NODE_BYTES = 100;
 
     private static final JsonMapper MAPPER = JsonMapper.builder(new BodyJsonFactory(StreamReadConstraints.builder()
-                    .maxNestingDepth(64)
+                    .maxNestingDepth(DEPTH_MAX)
                     .maxStringLength(Route.BODY_BYTES_CAP * 2)
-                    .maxNumberLength(100)
-                    .maxNameLength(4096)
+                    .maxNumberLength(DIGITS_MAX)
+                    .maxNameLength(NAME_LENGTH_MAX)
                     .maxTokenCount(TOKENS_MAX)
                     .build()))
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -169,6 +173,9 @@ public final class Json {
     }
 
     private static String describe(JsonProcessingException failure) {
+        if (failure instanceof StreamConstraintsException || failure.getCause() instanceof StreamConstraintsException)
+            return "above a limit (expected: at most " + TOKENS_MAX + " tokens, " + DEPTH_MAX + " levels, " + DIGITS_MAX
+                    + " digits in a number and " + NAME_LENGTH_MAX + " characters in a name)";
         if (!(failure instanceof MismatchedInputException mismatch)
                 || mismatch.getPath().isEmpty()) return "malformed, out of bounds or of the wrong type";
         String path = "";

@@ -1,6 +1,7 @@
 package dev.attune.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.access.Permission;
@@ -132,6 +133,12 @@ class RequestMemoryTest {
         others.close();
         awaitAllReleased();
         assertThat(handling).isEmpty();
+    }
+
+    @Test
+    void jsonWithTooManyTokens_isRefusedWithTheLimit() {
+        assertThatThrownBy(() -> Json.tree(Bytes.utf8("[" + "{},".repeat(100_000) + "{}]")))
+                .hasMessageContaining("at most 200000 tokens");
     }
 
     @Test

@@ -109,7 +109,7 @@ final class EtcdFailures {
                 message.startsWith("Attune does not serve")
                         ? new Failure(UNIMPLEMENTED, message)
                         : status(INVALID_ARGUMENT, "key not found");
-            case INVALID_ARGUMENT -> status(INVALID_ARGUMENT, invalid(message));
+            case INVALID_ARGUMENT -> invalid(message);
             // The messages of locks and elections have no prefix.
             case FAILED_PRECONDITION -> new Failure(UNKNOWN, message);
             default -> status(UNKNOWN, message);
@@ -118,15 +118,18 @@ final class EtcdFailures {
 
     /** etcd has no text for a response that is too large, so that message is passed on with the limit that it names. */
     private static Failure tooLarge(String message) {
-        if (message.equals(TTL)) return status(OUT_OF_RANGE, TTL);
+        if (message.startsWith(TTL)) return status(OUT_OF_RANGE, TTL).withDetail(message);
         return status(INVALID_ARGUMENT, message.startsWith("response:") ? message : "request is too large")
                 .withDetail(message);
     }
 
-    private static String invalid(String message) {
-        if (message.endsWith("written twice in one transaction")) return "duplicate key given in txn request";
-        if (message.startsWith("operations in transaction")) return "too many operations in txn request";
-        return message;
+    private static Failure invalid(String message) {
+        if (message.endsWith("written twice in one transaction"))
+            return status(INVALID_ARGUMENT, "duplicate key given in txn request");
+        if (message.startsWith("operations in transaction"))
+            return status(INVALID_ARGUMENT, "too many operations in txn request")
+                    .withDetail(message);
+        return status(INVALID_ARGUMENT, message);
     }
 
     private static Failure status(int number, String message) {

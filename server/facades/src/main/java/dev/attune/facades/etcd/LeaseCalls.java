@@ -67,7 +67,9 @@ final class LeaseCalls {
     }
 
     private CompletableFuture<LeaseGrantResponse> grant(Principal caller, LeaseGrantRequest asked) {
-        if (asked.getTTL() > TTL_MAX) throw new AttuneException(ErrorCode.TOO_LARGE, EtcdFailures.TTL);
+        if (asked.getTTL() > TTL_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE, EtcdFailures.TTL + " (expected: <= " + TTL_MAX + " seconds)");
         long ttl = Math.max(TTL_MIN, asked.getTTL());
         long id =
                 asked.getID() != 0 ? asked.getID() : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);

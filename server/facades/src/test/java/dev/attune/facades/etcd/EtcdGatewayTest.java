@@ -177,7 +177,7 @@ final class EtcdGatewayTest {
         String inner =
                 "{'request_txn':{'compare':" + Collections.nCopies(30, "{'key':'YQ==','range_end':'eg=='}") + "}}";
         assertThat(post("/v3/kv/txn", "{'success':" + Collections.nCopies(30, inner) + "}"))
-                .contains("too many operations");
+                .contains("too many operations", "expected: <= ");
     }
 
     @Test

@@ -55,7 +55,9 @@ public final class ProtobufDecoder {
 
     /** Counts a message, its nested messages and the entries of its repeated fields. */
     private static int countElements(CodedInputStream in, Descriptor type, int depth) throws IOException {
-        if (depth > DEPTH_MAX) throw new IOException("nested too deeply");
+        if (depth > DEPTH_MAX)
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT, "message: nested more than " + DEPTH_MAX + " levels deep");
         int elements = 1;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));

@@ -15,6 +15,8 @@ public final class CountChecks {
     // Fewer separators than the limit for keys in a file.
     private static final int SPARSE_SEPARATORS = 49_999;
     private static final long COUNT_MILLIS = 200;
+    // A later refusal would not be quick, and the count is probably almost done.
+    private static final int SLOW_CHECKS = 3;
     private static final String BUSY = "This node is too busy to count keys and lines (limit: " + DECISION_MILLIS
             + " ms to start, " + COUNT_MILLIS + " ms to finish).";
     private static final AtomicInteger COUNTS = new AtomicInteger();
@@ -38,7 +40,7 @@ public final class CountChecks {
     /**
      * Counts the keys or lines of a large content on a separate thread, so that a refusal does not wait for the queue. Fails with
      * {@code OVERLOADED} if other counts keep it from starting within {@link #DECISION_MILLIS}, or if it is slow while
-     * other large work is waiting.
+     * other large work is waiting or arriving.
      */
     public static CompletableFuture<Void> run(Runnable check) {
         CompletableFuture<Boolean> started = new CompletableFuture<>();
@@ -55,10 +57,16 @@ public final class CountChecks {
         COUNTER.execute(() -> {
             if (!started.complete(true)) COUNTS.decrementAndGet();
         });
+        refuseIfSlow(counted, LargeWork.countTasks(), 1);
+        return ReadAccount.propagate(counted);
+    }
+
+    private static void refuseIfSlow(CompletableFuture<Void> counted, long earlierTasks, int check) {
         CompletableFuture.delayedExecutor(COUNT_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> {
-                    if (LargeWork.hasWaitingWork()) counted.completeExceptionally(new ImmediateRefusalException(BUSY));
+                    if (LargeWork.hasWaitingWork() || (check > 1 && LargeWork.countTasks() > earlierTasks))
+                        counted.completeExceptionally(new ImmediateRefusalException(BUSY));
+                    else if (check < SLOW_CHECKS && !counted.isDone()) refuseIfSlow(counted, earlierTasks, check + 1);
                 });
-        return ReadAccount.propagate(counted);
     }
 }

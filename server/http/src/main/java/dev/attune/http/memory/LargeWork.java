@@ -69,6 +69,11 @@ public final class LargeWork {
         return isOverdue(THREADS.getQueue().peek()) || isOverdue(EXCLUSIVE.peek());
     }
 
+    /** Returns the number of tasks that have ever been queued. */
+    static long countTasks() {
+        return THREADS.getTaskCount();
+    }
+
     static boolean hasWaitingWork() {
         return !THREADS.getQueue().isEmpty() || !EXCLUSIVE.isEmpty();
     }

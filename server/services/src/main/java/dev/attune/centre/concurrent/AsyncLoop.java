@@ -26,8 +26,7 @@ public record AsyncLoop(Executor executor) {
             all.complete(results);
             return;
         }
-        // The task starts last. If it could finish before its continuation is attached, the loop would continue on this
-        // stack.
+        // Start the task last. If it finished before its next step is attached, the loop would deepen this stack.
         CompletableFuture<Boolean> start = new CompletableFuture<>();
         start.thenComposeAsync(go -> runSteps(items, step, results), executor).whenComplete((done, failure) -> {
             if (failure == null) resume(items, step, results, all);

@@ -148,6 +148,25 @@ final class LauncherTest {
         assertThat(result.out()).isEmpty();
     }
 
+    @Test
+    void usr2_isForwardedToTheJvmOnlyOnLinux() throws Exception {
+        // The launcher installs its traps after it has started the JVM. WINCH is harmless until then.
+        writeScript(
+                folder.resolve("jdk/bin/java"),
+                """
+                trap 'ready=1' WINCH
+                trap 'echo forwarded' USR2
+                await() { ready=; until [ -n "$ready" ]; do kill -WINCH $PPID; sleep 0.1; done; }
+                await; await; kill -USR2 $PPID; await; await""");
+        for (String system : List.of("linux-gnu", "darwin23"))
+            assertThat(launcher(folder, "exec")
+                            .environment(Map.of("JAVA_HOME", folder + "/jdk", "ATTUNE_NO_CDS", "1", "OSTYPE", system))
+                            .run()
+                            .text()
+                            .strip())
+                    .isEqualTo(system.startsWith("linux") ? "forwarded" : "attune: SIGUSR2 is forwarded only on Linux");
+    }
+
     static final class HeapFiller {
         private HeapFiller() {}
 

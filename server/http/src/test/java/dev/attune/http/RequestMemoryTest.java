@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.access.Permission;
 import dev.attune.harness.node.ServerCertificate;
 import dev.attune.http.RunningListener.Wire;
+import dev.attune.http.memory.ImmediateRefusalException;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryShare;
 import dev.attune.http.memory.ReadAccount;
@@ -133,6 +134,13 @@ class RequestMemoryTest {
         others.close();
         awaitAllReleased();
         assertThat(handling).isEmpty();
+    }
+
+    @Test
+    void sharesThatAWaitingRequestHolds_refuseWithoutARetry() {
+        assertThat(memory.requests().refusal()).isInstanceOf(ImmediateRefusalException.class);
+        assertThat(memory.parsing().refusal()).isInstanceOf(ImmediateRefusalException.class);
+        assertThat(memory.writes().refusal()).isNotInstanceOf(ImmediateRefusalException.class);
     }
 
     @Test

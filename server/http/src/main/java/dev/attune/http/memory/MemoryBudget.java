@@ -69,8 +69,9 @@ public final class MemoryBudget {
         // In steps, so that the limits do not change with every connection.
         LongSupplier rest =
                 () -> Math.max(bytes.getAsLong() / 8, bytes.getAsLong() - sumUsed(lasting) / STEP_BYTES * STEP_BYTES);
-        requests = share("requests", bytes, rest, 12);
-        parsing = share("parsing", bytes, rest, 12);
+        // Requests that wait for a retry hold these two shares, so they would wait for each other.
+        requests = share("requests", bytes, rest, 12, true);
+        parsing = share("parsing", bytes, rest, 12, true);
         writes = share("writes", bytes, rest, 6);
 
         responses = share("responses", bytes, rest, 25);
@@ -113,8 +114,16 @@ public final class MemoryBudget {
     }
 
     private static MemoryShare share(String name, LongSupplier bytes, LongSupplier rest, int percent) {
+        return share(name, bytes, rest, percent, false);
+    }
+
+    private static MemoryShare share(
+            String name, LongSupplier bytes, LongSupplier rest, int percent, boolean refusesImmediately) {
         return new MemoryShare(
-                name, () -> rest.getAsLong() / 100 * percent, () -> bytes.getAsLong() / 100 * percent, false);
+                name,
+                () -> rest.getAsLong() / 100 * percent,
+                () -> bytes.getAsLong() / 100 * percent,
+                refusesImmediately);
     }
 
     /** Adds a share for long-lived state. It stops growing at its own percentage, or when all such shares together reach the total. */

@@ -31,7 +31,7 @@ public final class MemoryShare {
     private final String name;
     private final LongSupplier limit;
     private final LongSupplier idleLimit;
-    private final boolean longLived;
+    private final boolean refusesImmediately;
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong late = new AtomicLong();
     private final AtomicLong modest = new AtomicLong();
@@ -50,9 +50,9 @@ public final class MemoryShare {
         this(name, limit, limit, false);
     }
 
-    /** @param longLived whether the share holds state that outlasts requests, so that a short wait frees nothing */
-    MemoryShare(String name, LongSupplier limit, LongSupplier idleLimit, boolean longLived) {
-        this.longLived = longLived;
+    /** @param refusesImmediately whether a retry inside the node would be futile, because waiting frees nothing */
+    MemoryShare(String name, LongSupplier limit, LongSupplier idleLimit, boolean refusesImmediately) {
+        this.refusesImmediately = refusesImmediately;
         this.idleLimit = idleLimit;
         this.name = name;
         this.limit = limit;
@@ -139,7 +139,9 @@ public final class MemoryShare {
         countRefusal();
         String message = "This node's memory for " + name + " is in use (limit: " + limit()
                 + " bytes, derived from ATTUNE_HEAP).";
-        return longLived ? new ImmediateRefusalException(message) : new AttuneException(ErrorCode.OVERLOADED, message);
+        return refusesImmediately
+                ? new ImmediateRefusalException(message)
+                : new AttuneException(ErrorCode.OVERLOADED, message);
     }
 
     public synchronized boolean hasRoom(long bytes) {

@@ -1,5 +1,6 @@
 package dev.attune.facades;
 
+import dev.attune.access.Principal;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.Request;
 import dev.attune.model.AttuneException;
@@ -16,9 +17,15 @@ public final class LongWaits {
      */
     public static <T> CompletableFuture<T> park(
             Request request, LiveStreams streams, CompletableFuture<T> wait, T ifAbandoned) {
+        return park(request, request.principal(), streams, wait, ifAbandoned);
+    }
+
+    /** Parks a request whose handler has authenticated the caller. */
+    public static <T> CompletableFuture<T> park(
+            Request request, Principal caller, LiveStreams streams, CompletableFuture<T> wait, T ifAbandoned) {
         request.suspendIdleTimeout();
         Runnable unregister = streams.add(
-                request.principal(),
+                caller,
                 () -> wait.completeExceptionally(new AttuneException(
                         ErrorCode.UNAVAILABLE, "The node is stopping, or the token was revoked or has expired.")));
         return request.whileConnected(wait, ifAbandoned).whenComplete((result, failure) -> unregister.run());

@@ -2,6 +2,7 @@ package dev.attune.facades;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.FreeText;
 import dev.attune.model.config.Release;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -30,7 +31,7 @@ public record ReleaseMessage(String text, String title, String operator) {
         return value == null ? "" : value.replaceAll("\\\\(.)", "$1");
     }
 
-    /** Returns the message to store. Fails with {@code INVALID_ARGUMENT} if it is too long for a release. */
+    /** Returns the message to store. Fails with {@code INVALID_ARGUMENT} if it is too long for a release or has a secret. */
     public String format() {
         String message = append(append(text, "title", title), "by", operator);
         if (message.length() > Release.MESSAGE_LENGTH_MAX)
@@ -38,7 +39,7 @@ public record ReleaseMessage(String text, String title, String operator) {
                     ErrorCode.INVALID_ARGUMENT,
                     "description, title and user: " + message.length() + " characters (expected: <= "
                             + Release.MESSAGE_LENGTH_MAX + ")");
-        return message;
+        return FreeText.requireNoSecret("description, title or user", message);
     }
 
     private static String append(String message, String name, String value) {

@@ -28,18 +28,12 @@ public record SettingsEdit(FileSettings before, FileSettings after) {
 
     /** Returns whether the edit changes the additional name under which Nacos clients get the file. */
     public boolean changesAlias() {
-        return changesAttribute("nacos.dataId");
+        return !before.alias().equals(after.alias());
     }
 
     /** Returns whether the edit changes the type that Nacos clients get with the content. */
     public boolean changesServedType() {
-        return changesAttribute("nacos.type");
-    }
-
-    private boolean changesAttribute(String name) {
-        return !before.readAttributes("")
-                .getOrDefault(name, "")
-                .equals(after.readAttributes("").getOrDefault(name, ""));
+        return !before.servedType().equals(after.servedType());
     }
 
     /** Returns one line for each setting that differs, such as {@code public: false -> true}. */

@@ -168,26 +168,46 @@ public final class SecretMarks {
      * @throws AttuneException {@code FAILED_PRECONDITION} when a file without keys would lose all its secrets
      */
     public static Bytes replaceKeepingSecrets(String file, Bytes current, Bytes content) {
+        return replaceKeepingSecrets(file, Format.of(file), current, content);
+    }
+
+    /** Marks the secrets of a replacement in a declared format. */
+    public static Bytes replaceKeepingSecrets(String file, Format format, Bytes current, Bytes content) {
+        return ParseMeter.measure(() -> markSecretKeys(file, format, current, content));
+    }
+
+    private static Bytes markSecretKeys(String file, Format format, Bytes current, Bytes content) {
         String old = TextFile.shown(current);
         if (SecretSyntax.findEncrypted(old).isEmpty()) return content;
         if (SecretSyntax.isEncryptedFile(old)) return markWholeFile(content, false);
         String text = Documents.decode(content);
         if (text.startsWith(MARK) || SecretSyntax.isEncryptedFile(text)) return content;
-        if (!Format.of(file).hasKeys()) {
+        Set<String> secretKeys = listSecretKeys(file, format, current);
+        if (secretKeys.isEmpty()) {
             if (isSecret(text)) return content;
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     file + ": has secrets, and the new content marks none (expected: " + MARK
                             + " before each secret; attune put replaces the file as it is)");
         }
-        Set<String> secretKeys = new TreeSet<>();
-        for (Part part : Document.stored(file, current).documents())
-            part.keys().forEach((key, value) -> {
-                if (isSecret(value)) secretKeys.add(key);
-            });
+
         return KeyEdits.mapped(
-                Document.stored(file, content),
+                parse(file, format, content, text),
                 (key, value) -> secretKeys.contains(key) && !isSecret(value) ? MARK + value : value);
+    }
+
+    /** Returns no keys if the content has none in this format, as after a change of the format. */
+    private static Set<String> listSecretKeys(String file, Format format, Bytes content) {
+        Set<String> keys = new TreeSet<>();
+        try {
+            for (Part part : Document.stored(file, format, content).documents())
+                part.keys().forEach((key, value) -> {
+                    if (isSecret(value)) keys.add(key);
+                });
+            return keys;
+        } catch (InvalidDocumentException otherFormat) {
+            return Set.of();
+        }
     }
 
     /** Returns whether a value has a mark or an encrypted part. */

@@ -30,6 +30,18 @@ public final class SecretSyntax {
                 : List.of();
     }
 
+    /** Returns whether a content may have an encrypted value, without decoding it. A result of false is certain. */
+    public static boolean mayHaveEncrypted(Bytes content) {
+        int matched = 0;
+        for (byte each : content.unsafeArray()) {
+            // UTF-16 and UTF-32 pad these characters with zero bytes.
+            if (each == 0) continue;
+            if (each != ENCRYPTED_START.charAt(matched)) matched = 0;
+            if (each == ENCRYPTED_START.charAt(matched) && ++matched == ENCRYPTED_START.length()) return true;
+        }
+        return false;
+    }
+
     /** Returns whether the whole content is one encrypted value. Such a file has no keys, whatever its name. */
     public static boolean isEncryptedFile(String text) {
         return text.startsWith(ENCRYPTED_START)

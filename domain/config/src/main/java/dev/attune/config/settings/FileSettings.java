@@ -97,6 +97,16 @@ public record FileSettings(
         return attributes;
     }
 
+    /** Returns the additional name under which Nacos clients get the file; empty for none. */
+    public String alias() {
+        return readAttributes("nacos.").getOrDefault("dataId", "");
+    }
+
+    /** Returns the type that Nacos clients get with the content; empty if the name of the file decides. */
+    public String servedType() {
+        return readAttributes("nacos.").getOrDefault("type", "");
+    }
+
     public FileSettings withFormat(String word) {
         return new FileSettings(shared, owner, tags, schema, word, environmentKeys);
     }

@@ -337,13 +337,15 @@ final class ManagementRoutes implements Routes {
         ItemNote note = ItemNote.of(body);
         // A note that is too long must be refused before the draft changes.
         if (!Namespaces.isProperties(file.file())) note.writeTags(FileSettings.NONE, file.cluster());
-        return drafts.edit(request.principal(), file, text -> {
+        return readSettings(request.principal(), file)
+                .thenCompose(stored -> drafts.edit(request.principal(), file, text -> {
                     require(wanted, file, text, key);
                     return Namespaces.isProperties(file.file())
                             ? note.writeTo(
                                     file.file(), SecretMarks.setKeepingSecret(file.file(), text, key, value), key)
-                            : Bytes.utf8(value);
-                })
+                            : SecretMarks.replaceKeepingSecrets(
+                                    file.file(), stored.formatOf(file.file()), text, Bytes.utf8(value));
+                }))
                 .thenCompose(done -> storeNote(request.principal(), file, note))
                 .thenApply(stored -> {
                     Reply reply = Reply.json(200, stored.toItem(key, value));

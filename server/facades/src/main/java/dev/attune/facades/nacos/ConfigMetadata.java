@@ -21,9 +21,10 @@ record ConfigMetadata(Map<String, String> attributes, List<String> tags) {
     static final ConfigMetadata NONE = new ConfigMetadata(Map.of(), List.of());
     static final String TEXT = "text";
     static final String DESCRIPTION = "desc";
+    static final String TYPE = "type";
 
     private static final TagAttributes TAGS = new TagAttributes("nacos.");
-    private static final String TYPE = "type";
+
     private static final Set<String> TYPES = Set.of("properties", "json", "xml", "html", "toml", "yaml", TEXT);
 
     /** Reads the fields of a publication. Empty fields keep their stored values. */

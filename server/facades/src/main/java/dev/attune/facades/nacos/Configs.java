@@ -17,6 +17,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FreeText;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,7 +163,8 @@ final class Configs {
     }
 
     private CompletableFuture<Edit> createEdit(Principal caller, Coordinate file, Publication wanted) {
-        Edit edit = Edit.because(wanted.message().format());
+        Edit edit = Edit.because(wanted.message().format())
+                .withServedType(wanted.metadata().get(ConfigMetadata.TYPE));
         if (wanted.casMd5().isEmpty()) return CompletableFuture.completedFuture(edit);
         return readConfig(caller, file, NacosCaller.ANYBODY).thenApply(now -> {
             if (now.isEmpty()) return edit.onto(0);
@@ -177,6 +179,7 @@ final class Configs {
     }
 
     private static GrayDraft beta(String addresses) {
+        FreeText.requireNoSecret("betaIps", addresses);
         List<String> all = new ArrayList<>();
         for (String each : Parameters.split("betaIps", addresses, ",")) if (!each.isBlank()) all.add(each.strip());
         try {

@@ -77,7 +77,8 @@ public final class Nacos implements ForeignProtocol {
                                 places,
                                 polling,
                                 services.streams().memory().subscriptions()),
-                        search)
+                        search,
+                        services.streams())
                 .mount(router);
         new NacosHistoryRoutes(files, configs).mount(router);
         new NacosLoginRoutes(Clock.systemUTC()).mount(router);

@@ -1,8 +1,10 @@
 package dev.attune.facades.nacos;
 
+import dev.attune.facades.LongWaits;
 import dev.attune.facades.ReleaseMessage;
 import dev.attune.facades.nacos.NacosRouter.HttpCall;
 import dev.attune.http.Json;
+import dev.attune.http.LiveStreams;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -38,8 +40,10 @@ final class NacosConfigRoutes {
     private final Configs configs;
     private final LongPolls polls;
     private final ConfigSearch search;
+    private final LiveStreams streams;
 
-    NacosConfigRoutes(Configs configs, LongPolls polls, ConfigSearch search) {
+    NacosConfigRoutes(Configs configs, LongPolls polls, ConfigSearch search, LiveStreams streams) {
+        this.streams = streams;
         this.configs = configs;
         this.polls = polls;
         this.search = search;
@@ -162,7 +166,12 @@ final class NacosConfigRoutes {
         boolean waits =
                 !request.header("Long-Pulling-Timeout-No-Hangup").orElse("").equalsIgnoreCase("true");
         Duration hold = waits ? findHold(request) : Duration.ZERO;
-        return request.whileConnected(polls.ask(call.caller(), call.client(), known, hold), List.of())
+        return LongWaits.park(
+                        request,
+                        call.caller(),
+                        streams,
+                        polls.ask(call.caller(), call.client(), known, hold),
+                        List.of())
                 .thenApply(changed -> text(200, ListeningForm.write(changed)));
     }
 

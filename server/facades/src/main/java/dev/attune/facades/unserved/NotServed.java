@@ -7,6 +7,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.FreeText;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -64,6 +65,6 @@ public final class NotServed implements Routes {
 
     private static String shown(String text) {
         String start = text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
-        return start.replaceAll("[\\p{Cntrl}\"]", "?");
+        return FreeText.redact(start.replaceAll("(?i)%7Bsecret%7D", "{secret}")).replaceAll("[\\p{Cntrl}\"]", "?");
     }
 }

@@ -211,6 +211,26 @@ final class ApolloHttpTest {
         }
     }
 
+    @Test
+    void updateOfAWholeText_keepsItsSecrets_andAReleaseMessageHasNone() throws Exception {
+        String all = "/openapi/v1/envs/PRO/apps/whole/clusters/default/namespaces/";
+        String[] admin = {"Authorization", "admin"};
+        server.release("whole", "a.yaml", "pw: '{secret}old'");
+        server.release("whole", "a.txt", "{secret}old");
+
+        for (String file : List.of("a.yaml", "a.txt")) {
+            server.call("PUT", all + file + "/items/content", "{\"value\":\"pw: hunter2\"}", admin);
+            for (String field : List.of("releaseComment", "releaseTitle", "releasedBy"))
+                assertThat(server.call(
+                                "POST", all + file + "/releases", "{\"" + field + "\":\"{secret}hunter2\"}", admin))
+                        .startsWith("400")
+                        .doesNotContain("hunter2");
+            assertThat(server.call("POST", all + file + "/releases", "{}", admin))
+                    .contains("release 2", "{sealed:")
+                    .doesNotContain("hunter2");
+        }
+    }
+
     private void releaseOverlay(String content) {
         server.files
                 .publish(

@@ -96,6 +96,16 @@ final class NacosHttpTest {
     }
 
     @Test
+    void longPoll_endsWhenItsTokenIsRevoked() throws Exception {
+        var parked = nacos.send("POST", LISTENER, listens("limits.properties", ""), FORM);
+        await().until(() -> nacos.streams.count() == 1);
+
+        nacos.streams.cutToken("admin", nacos.keyspace.revision() + 1);
+
+        assertThat(parked.get(20, TimeUnit.SECONDS).body()).contains("revoked");
+    }
+
+    @Test
     void clientWithTheSameContent_isAnsweredWhenItChanges() throws Exception {
         publish("limits.properties", "a=1");
 

@@ -14,15 +14,21 @@ import org.jspecify.annotations.Nullable;
  * @param baseRelease the release the caller believes is current, 0 for no file; {@link Draft#ANY_BASE} for no such belief
  * @param format the format to declare together with a new content; null to keep the setting
  * @param attached further writes for the transaction of a key edit; skipped if the edit creates no release
+ * @param servedType null unless a Nacos client sends the content; then the type that the client names, or empty
  */
-public record Edit(String message, long baseRelease, @Nullable Format format, List<Operation> attached) {
+public record Edit(
+        String message,
+        long baseRelease,
+        @Nullable Format format,
+        List<Operation> attached,
+        @Nullable String servedType) {
     public Edit {
         FreeText.requireNoSecret("message", message);
         attached = List.copyOf(attached);
     }
 
     public Edit(String message, long baseRelease) {
-        this(message, baseRelease, null, List.of());
+        this(message, baseRelease, null, List.of(), null);
     }
 
     /** Whatever is current. */
@@ -31,14 +37,18 @@ public record Edit(String message, long baseRelease, @Nullable Format format, Li
     }
 
     public Edit onto(long release) {
-        return new Edit(message, release, format, attached);
+        return new Edit(message, release, format, attached, servedType);
     }
 
     public Edit withFormat(@Nullable Format declared) {
-        return new Edit(message, baseRelease, declared, attached);
+        return new Edit(message, baseRelease, declared, attached, servedType);
     }
 
     public Edit withAttached(List<Operation> writes) {
-        return new Edit(message, baseRelease, format, writes);
+        return new Edit(message, baseRelease, format, writes, servedType);
+    }
+
+    public Edit withServedType(String type) {
+        return new Edit(message, baseRelease, format, attached, type);
     }
 }

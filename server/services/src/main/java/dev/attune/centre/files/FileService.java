@@ -82,7 +82,7 @@ public final class FileService {
                 writes.draft(caller, edit).withMayReadSecrets(caller.rights().allows(Verb.READ_SECRET, file));
         return new ContentCounter(writes)
                 .checkKeys(file, edit.format(), text)
-                .thenCompose(few -> writes.publish(file, text, edit.format(), draft));
+                .thenCompose(few -> writes.publish(file, text, edit, draft));
     }
 
     /**
@@ -154,7 +154,7 @@ public final class FileService {
         Draft draft = writes.draft(caller, edit);
         return new ContentCounter(writes)
                 .checkKeys(file, null, text)
-                .thenCompose(few -> grayWrites.gray(file, rule, text, draft));
+                .thenCompose(few -> grayWrites.gray(file, rule, text, edit, draft));
     }
 
     /** Changes who a gray rule is for. */

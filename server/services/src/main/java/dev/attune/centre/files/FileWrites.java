@@ -15,6 +15,7 @@ import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.Draft;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlan;
@@ -45,7 +46,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Changes to one file: read what the write rests on, check, plan, run, and begin again when another writer was faster.
@@ -122,12 +122,12 @@ public final class FileWrites {
     }
 
     /** Releases a content. A format other than null is stored in the file's settings by the same transaction. */
-    CompletableFuture<PublishResult> publish(Coordinate file, Bytes given, @Nullable Format format, Draft draft) {
-        Function<FileSnapshot, CompletableFuture<Document>> parser = createParser(given);
+    CompletableFuture<PublishResult> publish(Coordinate file, Bytes given, Edit edit, Draft draft) {
+        Function<FileSnapshot, CompletableFuture<Document>> parser = createParser(given, edit);
         List<TunedKey> kept = new ArrayList<>();
         AtomicBoolean isTuned = new AtomicBoolean();
         return change(file, stored -> {
-                    FileSnapshot snapshot = stored.withFormat(format);
+                    FileSnapshot snapshot = stored.withFormat(ServedFormat.choose(stored, edit, given));
                     Bytes key = FileSettings.key(file.environment(), file.application(), file.file());
                     UnaryOperator<TxnAttachments> setting = also -> snapshot.format() == stored.format()
                             ? also
@@ -177,13 +177,30 @@ public final class FileWrites {
     }
 
     /** Returns a parser for the attempts of one write. It parses again only if the format has changed. */
-    Function<FileSnapshot, CompletableFuture<Document>> createParser(Bytes content) {
+    Function<FileSnapshot, CompletableFuture<Document>> createParser(Bytes content, Edit edit) {
         Map<Format, CompletableFuture<Document>> parsed = new EnumMap<>(Format.class);
-        return snapshot -> parsed.computeIfAbsent(
+        Function<FileSnapshot, CompletableFuture<Document>> parser = snapshot -> parsed.computeIfAbsent(
                 snapshot.format(),
                 format -> CompletableFuture.supplyAsync(
                         () -> parseAndEncrypt(snapshot.file(), format, content),
                         LargeWork.executorFor(content.size(), workers)));
+        String type = edit.servedType();
+        if (type == null) return parser;
+        // Nacos clients read secrets without their marks, and send them back that way.
+        return snapshot -> readCurrentContent(snapshot)
+                .thenCompose(current -> SecretSyntax.mayHaveEncrypted(current)
+                        ? parseKeepingSecrets(snapshot, current, content)
+                        : parser.apply(snapshot))
+                .thenApply(document -> ServedFormat.requireDeclared(snapshot, type, document));
+    }
+
+    private CompletableFuture<Document> parseKeepingSecrets(FileSnapshot snapshot, Bytes current, Bytes content) {
+        Coordinate file = snapshot.file();
+        Format format = snapshot.format();
+        return CompletableFuture.supplyAsync(
+                () -> parseAndEncrypt(
+                        file, format, SecretMarks.replaceKeepingSecrets(file.file(), format, current, content)),
+                LargeWork.executorFor(current.size() + content.size(), workers));
     }
 
     /** Returns a write path on another keyspace. It shares no cache with this one. */

@@ -28,8 +28,8 @@ final class GrayWrites {
     }
 
     /** Releases {@code text} to the instances of a gray rule only. */
-    CompletableFuture<PublishResult> gray(Coordinate file, GrayDraft rule, Bytes given, Draft draft) {
-        Function<FileSnapshot, CompletableFuture<Document>> parser = writes.createParser(given);
+    CompletableFuture<PublishResult> gray(Coordinate file, GrayDraft rule, Bytes given, Edit edit, Draft draft) {
+        Function<FileSnapshot, CompletableFuture<Document>> parser = writes.createParser(given, edit);
         return writes.change(
                 file, snapshot -> parser.apply(snapshot).thenCompose(text -> grayPlan(snapshot, rule, text, draft)));
     }

@@ -245,6 +245,16 @@ final class ReleaseGate {
                             + " or change its tags nacos.dataId and nacos.type");
     }
 
+    /** Admits settings from a caller who is no administrator of the environment, in an application that has policies. */
+    static void admitSettingsUnderPolicies(FileSnapshot snapshot, FileSettings wanted) {
+        if (new SettingsEdit(snapshot.settings(), wanted).changesAlias())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "application " + snapshot.file().application()
+                            + " has policies, so only administrators of its environment may change the tag nacos.dataId,"
+                            + " which gives all Nacos clients another file at once");
+    }
+
     private CompletableFuture<Void> requireAllowed(
             FileSnapshot snapshot, @Nullable Document content, Draft draft, Clearance clearance) {
         try {
@@ -268,6 +278,8 @@ final class ReleaseGate {
     }
 
     private CompletableFuture<Void> requireUsableSecrets(FileSnapshot snapshot, Document content) {
+        ServedFormat.requireDeclared(snapshot, "", content);
+        ServedFormat.requireUnambiguous(snapshot.file(), content);
         UnusableSecrets unusable = UnusableSecrets.find(writes.secrets(), snapshot.file(), content);
         if (unusable.isEmpty()) return CompletableFuture.completedFuture(null);
         return writes.readCurrentContent(snapshot).thenAccept(unusable::requireAllIn);

@@ -5,6 +5,7 @@ import dev.attune.centre.policies.GuardTexts;
 import dev.attune.centre.policies.PolicyFiles;
 import dev.attune.centre.policies.PolicyRollout;
 import dev.attune.centre.policies.PolicyTexts;
+import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
@@ -162,26 +163,53 @@ final class RolloutRules {
     private CompletableFuture<Optional<PolicyRollout>> findByContent(
             FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
         Coordinate file = snapshot.file();
-        long current = snapshot.pointer().map(Pointer::stable).orElse(0L);
-        CompletableFuture<Optional<Document>> released = current == 0
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : writes.readRelease(snapshot, current)
-                        .thenApply(stored -> Optional.of(parse(
-                                file,
-                                stored.formatOf(file.file()),
-                                stored.release().text())));
-        return released.thenApply(old -> {
+        List<Policy> active = selectPolicies(found, file.application(), file.cluster());
+        return readReplaced(snapshot).thenApply(old -> {
             // A new or deleted overlay changes only the values that differ from the default.
-            boolean profilesOnly = old.isEmpty() || content.isEmpty();
-            Map<ProfileKey, String> before = listValues(file, old, profilesOnly);
-            Map<ProfileKey, String> after = listValues(file, content, profilesOnly);
-            return byMostCareful(
-                    selectPolicies(found, file.application(), file.cluster()),
-                    Stream.concat(before.keySet().stream(), after.keySet().stream())
-                            .filter(key -> !Objects.equals(before.get(key), after.get(key)))
-                            .map(ProfileKey::key)
-                            .collect(Collectors.toCollection(TreeSet::new)));
+            NavigableSet<String> changed = compare(file, old, content, old.isEmpty() || content.isEmpty());
+            ServedFormat.find(snapshot, "")
+                    .ifPresent(served -> changed.addAll(compare(
+                            file,
+                            old.map(each -> parse(file, served, each.bytes())),
+                            content.map(each -> parse(file, served, each.bytes())),
+                            false)));
+            return byMostCareful(active, changed);
         });
+    }
+
+    /** Reads the current release, or for a new file that of the file which it hides. */
+    private CompletableFuture<Optional<Document>> readReplaced(FileSnapshot snapshot) {
+        if (snapshot.pointer().map(Pointer::stable).orElse(0L) != 0) return readCurrent(snapshot);
+        return ShadowedFiles.find(writes.keyspaceClient(), snapshot)
+                .thenCompose(hidden -> hidden.isEmpty()
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : writes.snapshot(hidden.get()).thenCompose(this::readCurrent));
+    }
+
+    private CompletableFuture<Optional<Document>> readCurrent(FileSnapshot snapshot) {
+        Coordinate file = snapshot.file();
+        long current = snapshot.pointer().map(Pointer::stable).orElse(0L);
+        if (current == 0) return CompletableFuture.completedFuture(Optional.empty());
+        return writes.readRelease(snapshot, current)
+                .thenApply(stored -> Optional.of(parse(
+                        file, stored.formatOf(file.file()), stored.release().text())));
+    }
+
+    private NavigableSet<String> compare(
+            Coordinate file, Optional<Document> old, Optional<Document> content, boolean profilesOnly) {
+        Map<ProfileKey, String> before = listValues(file, old, profilesOnly);
+        Map<ProfileKey, String> after = listValues(file, content, profilesOnly);
+        NavigableSet<String> changed = Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+                .map(ProfileKey::key)
+                .collect(Collectors.toCollection(TreeSet::new));
+        // Shared rules can refer to each other, so a change of one counts for every flag that refers to any.
+        if (file.file().equals(FlagFileValidator.FILE) && changed.stream().anyMatch(key -> key.contains("$evaluators")))
+            after.keySet().stream()
+                    .map(ProfileKey::key)
+                    .filter(key -> key.contains("$ref"))
+                    .forEach(changed::add);
+        return changed;
     }
 
     private record ProfileKey(String profiles, String key) {}

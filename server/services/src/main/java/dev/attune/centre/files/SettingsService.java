@@ -7,12 +7,14 @@ import dev.attune.centre.audit.Audit;
 import dev.attune.centre.keyspace.ClusterFeature;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.centre.policies.PolicyTexts;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
@@ -178,6 +180,8 @@ public final class SettingsService {
                     boolean needsApproval = snapshot.environment().approvals() > 0
                             && new SettingsEdit(snapshot.settings(), wanted).needsApproval();
                     return pointers.thenCompose(found -> {
+                                if (found.stream().anyMatch(SettingsService::isCurrentPolicy))
+                                    ReleaseGate.admitSettingsUnderPolicies(snapshot, wanted);
                                 boolean released = found.stream().anyMatch(each -> FileKeys.parse(each.key())
                                         .file()
                                         .file()
@@ -193,6 +197,11 @@ public final class SettingsService {
                                 return compares;
                             });
                 });
+    }
+
+    private static boolean isCurrentPolicy(KeyValue pointer) {
+        return PolicyTexts.isPolicy(FileKeys.parse(pointer.key()).file())
+                && !Pointer.decode(pointer).isDeleted();
     }
 
     /** Keeps a change from being submitted, and then reviewed, between the check and the write. */

@@ -20,7 +20,7 @@ final class BatchPlannerTest {
             writes.publish(
                             locate("base"),
                             Bytes.utf8("v=" + "x".repeat(1_000) + "\nw=" + "${v}".repeat(1_000)),
-                            null,
+                            Edit.because(""),
                             draft)
                     .join();
             List<FileBatch.Item> items = IntStream.range(0, 20)

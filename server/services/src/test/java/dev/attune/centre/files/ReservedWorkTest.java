@@ -119,7 +119,8 @@ final class ReservedWorkTest {
     void rollbackOfSeveralFiles_scansTheRolloutsOnce() {
         storeLargeRollout();
         for (int i = 0; i < 6; i++)
-            writes.publish(locate(i % 3), Bytes.utf8("a=" + i), null, DRAFT).join();
+            writes.publish(locate(i % 3), Bytes.utf8("a=" + i), Edit.because(""), DRAFT)
+                    .join();
         List<FileBatch.Item> items = IntStream.range(0, 3)
                 .<FileBatch.Item>mapToObj(i -> new FileBatch.Item.Return(locate(i), 2, 1))
                 .toList();

@@ -1,0 +1,180 @@
+package dev.attune.facades.nacos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Role;
+import dev.attune.centre.keyspace.ReadLevel;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.facades.RunningFacade;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Secrets, schemas and rollout policies apply to a file as Nacos clients find and parse it. */
+final class NacosReleaseGateTest {
+    private static final String CONFIGS = "/nacos/v1/cs/configs?accessToken=admin&group=orders&dataId=";
+    private static final String OK = "200 true";
+
+    private RunningFacade nacos;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        nacos = new RunningFacade(new Nacos(), directory);
+    }
+
+    @AfterEach
+    void stop() {
+        nacos.close();
+    }
+
+    private String publish(String dataId, String type, String content) throws Exception {
+        return nacos.call(
+                "POST",
+                CONFIGS + dataId,
+                RunningFacade.form("type", type, "content", content),
+                "Content-Type",
+                "application/x-www-form-urlencoded");
+    }
+
+    private String readKey(String dataId, Format format, String key) throws Exception {
+        String content = nacos.send("GET", CONFIGS + dataId, "").join().body();
+        return Document.read(dataId, format, Bytes.utf8(content)).keys().get(key);
+    }
+
+    private String readStored(String file) {
+        return nacos.files
+                .read(RunningFacade.ADMIN, new Coordinate("prod", "orders", "default", file), ReadLevel.LINEARIZABLE)
+                .join()
+                .release()
+                .text()
+                .toUtf8();
+    }
+
+    private void protect(String keys) {
+        nacos.release(
+                "orders",
+                "careful.policy",
+                "kind: RolloutPolicy\nmetadata: {name: careful, app: orders}\nspec:\n  match: {keys: ['" + keys
+                        + "']}\n  stages: [1, 100%]\n");
+    }
+
+    private void configure(Role role, String file, String schema, String... tags) {
+        nacos.fileSettings
+                .put(
+                        new Principal("ada", Optional.of(role), "ada"),
+                        "prod",
+                        "orders",
+                        file,
+                        new FileSettings(false, "", List.of(tags), schema))
+                .join();
+    }
+
+    @Test
+    void secret_isParsedInThePublishedType() throws Exception {
+        for (String dataId : List.of("db", "com.example.db")) {
+            assertThat(publish(dataId, "yaml", "a: '{secret}x\\dy'\nb: \"{secret}one\n  pass: hunter2\"\n"))
+                    .isEqualTo(OK);
+            assertThat(readStored(dataId)).doesNotContain("hunter2");
+            assertThat(readKey(dataId, Format.YAML, "a")).isEqualTo("x\\dy");
+
+            assertThat(publish(dataId, "json", "{\"a\": \"{secret}x\\\"y\"}")).isEqualTo(OK);
+            assertThat(readKey(dataId, Format.JSON, "a")).isEqualTo("x\"y");
+        }
+    }
+
+    @Test
+    void secretInAContentThatFitsTwoFormats_arrivesUnchangedOrIsRefused() throws Exception {
+        assertThat(publish("db", "yaml", "url: db?p={secret}x\\y\n")).isEqualTo(OK);
+        assertThat(readKey("db", Format.YAML, "url")).isEqualTo("db?p=x\\y");
+
+        assertThat(publish("db.conf", "properties", "url: db?p={secret}x\n")).contains("name=value");
+        assertThat(publish("db.conf", "properties", "url=db?p={secret}x\n")).isEqualTo(OK);
+        assertThat(readKey("db.conf", Format.PROPERTIES, "url")).isEqualTo("db?p=x");
+    }
+
+    @Test
+    void contentWithoutSecrets_needNotMatchItsType() throws Exception {
+        assertThat(publish("rules", "json", "{}")).isEqualTo(OK);
+        assertThat(publish("rules", "json", "{unfinished")).isEqualTo(OK);
+    }
+
+    @Test
+    void secretInAWriteThatCannotDeclareTheFormat_isRefused() throws Exception {
+        publish("db", "", "a: 1");
+        assertThat(publish("db&betaIps=10.0.0.1", "yaml", "a: '{secret}x'")).contains("--format yaml");
+
+        publish("db", "yaml", "a: 1");
+        assertThatThrownBy(() -> nacos.release("orders", "db", "a: '{secret}x'"))
+                .hasMessageContaining("--format yaml");
+    }
+
+    @Test
+    void secretThatIsPublishedWithoutItsMark_staysSecret() throws Exception {
+        publish("db.yaml", "", "pw: '{secret}hunter2'\nsize: 1\n");
+        assertThat(publish("db.yaml", "", "pw: hunter2\nsize: 2\n")).isEqualTo(OK);
+        assertThat(readStored("db.yaml")).contains("size: 2").doesNotContain("hunter2");
+        assertThat(readKey("db.yaml", Format.YAML, "pw")).isEqualTo("hunter2");
+
+        publish("db.conf", "", "pw={secret}hunter2\n");
+        assertThat(publish("db.conf", "", "pw=hunter2\n")).contains("marks none");
+    }
+
+    @Test
+    void schema_validatesThePublishedType() throws Exception {
+        nacos.release(
+                "orders",
+                "db.schema.json",
+                "{\"properties\": {\"pool\": {\"properties\": {\"size\": {\"maximum\": 9}}}}}");
+        configure(Role.ADMIN, "db", "db.schema.json");
+
+        assertThat(publish("db", "yaml", "pool:\n  size: 99\n")).startsWith("400");
+        assertThat(publish("db", "yaml", "pool:\n  size: 9\n")).isEqualTo(OK);
+    }
+
+    @Test
+    void rolloutPolicy_seesTheKeysOfThePublishedType() throws Exception {
+        publish("db", "yaml", "pool:\n  size: 1\n");
+        protect("pool.*");
+
+        assertThat(publish("db", "yaml", "pool:\n  size: 99\n")).contains("rollout policy careful");
+        assertThat(publish("db", "yaml", "pool:\n  size: 1\nother: 2\n")).isEqualTo(OK);
+    }
+
+    @Test
+    void protectedFile_cannotBeHiddenOrRenamed() {
+        nacos.release("orders", "db.properties", "pool.size=1");
+        configure(Role.PUBLISHER, "db.properties", "", "nacos.dataId=db");
+        protect("pool.*");
+
+        for (String name : List.of("db", "DB.properties"))
+            assertThatThrownBy(() -> nacos.release("orders", name, "other=1"))
+                    .hasMessageContaining("rollout policy careful");
+        assertThatThrownBy(() -> configure(Role.PUBLISHER, "db.properties", "")).hasMessageContaining("has policies");
+        configure(Role.ADMIN, "db.properties", "");
+        nacos.release("orders", "db", "other=1");
+    }
+
+    @Test
+    void protectedFlag_cannotBeChangedThroughASharedRule() throws Exception {
+        String flags =
+                """
+                {"flags": {"f": {"state": "ENABLED", "variants": {"a": 1, "b": 2}, "defaultVariant": "a",
+                                 "targeting": {"if": [{"$ref": "r"}, "b", "a"]}}},
+                 "$evaluators": {"r": {"==": [1, 0]}}}""";
+        assertThat(publish("flags.json", "", flags)).isEqualTo(OK);
+        protect("flags.*");
+
+        assertThat(publish("flags.json", "", flags.replace("[1, 0]", "[1, 1]"))).contains("rollout policy careful");
+    }
+}

@@ -133,7 +133,29 @@ final class SnapshotStore {
         if (findFailure(saved).isPresent()) return;
         write(name, fileOf(saved.state().revision()), encoded(new Encoder(4096), saved));
         List<Path> all = withSuffix(name + ".", SUFFIX);
+        // Revisions order only the files of one cluster. A restored cluster continues at a lower revision.
+        String written = revisionOf(fileOf(saved.state().revision()));
+        for (Path each : withSuffix(anyLabels, SUFFIX)) {
+            if (revisionOf(each).compareTo(written) <= 0) continue;
+            Optional<String> cluster = readClusterId(each);
+            if (cluster.equals(Optional.of(saved.clusterId()))) continue;
+            all.remove(each);
+            if (cluster.isPresent()) Files.deleteIfExists(each);
+        }
         for (int i = GENERATIONS; i < all.size(); i++) Files.deleteIfExists(all.get(i));
+    }
+
+    /** Returns empty for a file that is corrupt or was written with another token. */
+    private Optional<String> readClusterId(Path file) {
+        try {
+            return Optional.of(new Decoder(body(label(file), file)).text());
+        } catch (IOException | MalformedException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static String revisionOf(Path file) {
+        return file.getFileName().toString().substring(label(file).length());
     }
 
     /** Removes the snapshot of one revision, if it was saved. */
@@ -327,10 +349,7 @@ final class SnapshotStore {
 
     private static Stream<Path> newestFirst(List<Path> copies) {
         return copies.stream()
-                .sorted(Comparator.comparing((Path copy) -> copy.getFileName()
-                                .toString()
-                                .substring(label(copy).length()))
-                        .reversed());
+                .sorted(Comparator.comparing(SnapshotStore::revisionOf).reversed());
     }
 
     private static Saved read(Decoder in) {

@@ -56,6 +56,20 @@ class SnapshotStoreTest {
     }
 
     @Test
+    void restoredCluster_replacesHigherRevisionsOfTheOriginal() throws IOException {
+        for (String token : List.of("token", "new token")) {
+            for (long revision = 101; revision <= 103; revision++) store.save(at(revision));
+            SnapshotStore later =
+                    new SnapshotStore(directory, () -> token, InstanceSpec.of("i", "prod", "orders"), List.of());
+            SnapshotStore.Saved restored = new SnapshotStore.Saved("c2", 2000, at(7).state());
+
+            later.save(restored);
+
+            assertThat(later.load()).contains(restored);
+        }
+    }
+
+    @Test
     @DisplayName("S4: whatever byte of the newest copy is damaged, or however it is cut, the former one is used")
     void newestDamaged_formerLoads() throws IOException {
         store.save(at(1));

@@ -1273,6 +1273,8 @@ export interface components {
             fullMemoryShares?: string[];
             /** @description The encryption keys that current releases need and the member lacks. */
             missingSecretKeys?: string[];
+            /** @description Why a restart of the member would not load its encryption keys. */
+            secretKeyFileProblem?: string;
             backups?: components["schemas"]["MemberReportBackups"];
         };
         MemberReportBackups: {

@@ -80,8 +80,8 @@ public final class RestoreTool implements ToolProvider {
         }
 
         private void tell(Restore.Restored restored) {
-            out.println("restored revision " + restored.revision() + " of cluster " + restored.from()
-                    + " as new cluster " + restored.clusterId() + " into " + dataDirectory);
+            out.println(restored.describe() + " into " + dataDirectory);
+            out.println("The directory uses the consensus engine " + consensus + ", as set by --consensus.");
             if (!peers.isEmpty()) out.println("Do the same for every other member, with the same file and --peers.");
             out.println("Next: ./attune server --data-dir " + dataDirectory + " --id " + id
                     + (peers.isEmpty() ? "" : " --peers " + String.join(",", peers))

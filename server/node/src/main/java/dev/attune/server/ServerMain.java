@@ -184,8 +184,7 @@ public final class ServerMain implements Callable<Integer> {
     }
 
     private static void tellRestored(Restore.Restored restored, PrintWriter out) {
-        out.println("restored revision " + restored.revision() + " of cluster " + restored.from() + " as new cluster "
-                + restored.clusterId());
+        out.println(restored.describe());
         out.flush();
     }
 

@@ -148,6 +148,11 @@ public final class Diagnosis {
                     id + " cannot decrypt released secrets, because it lacks these encryption keys: "
                             + String.join(", ", member.upkeep().missingSecretKeys()) + ".",
                     "Add them to the file secret-keys in its data directory. Backups do not contain that file.");
+        if (member.upkeep().secretKeyFileProblem() != null)
+            problem(
+                    "secret-key-file-invalid",
+                    id + " cannot read its encryption keys: " + member.upkeep().secretKeyFileProblem(),
+                    "Repair the file before you restart the node. Until then, the node uses the keys that it has loaded.");
         if (member.upkeep().backups() != null) backups(id, member.upkeep().backups());
     }
 
@@ -240,7 +245,7 @@ public final class Diagnosis {
                 problem(
                         "secret-keys-differ",
                         id + " lacks encryption keys that other nodes have: " + String.join(", ", missing) + ".",
-                        "Put the same file secret-keys into the data directory of every node. No restart is needed.");
+                        "Add the missing lines to its file secret-keys. No restart is needed. If two keys have the same name, back up both first: secrets may need either.");
         });
     }
 

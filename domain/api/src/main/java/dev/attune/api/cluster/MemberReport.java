@@ -32,6 +32,7 @@ public record MemberReport(
             @JsonPropertyDescription("The size of the key index, as a percentage of its limit.") @Nullable Integer indexPercent,
             @JsonPropertyDescription("The shares of the memory budget that were full in the last 5 minutes.") @Nullable List<String> fullMemoryShares,
             @JsonPropertyDescription("The encryption keys that current releases need and the member lacks.") @Nullable List<String> missingSecretKeys,
+            @JsonPropertyDescription("Why a restart of the member would not load its encryption keys.") @Nullable String secretKeyFileProblem,
             @Nullable Backups backups) {}
 
     /** The member's scheduled backups. */

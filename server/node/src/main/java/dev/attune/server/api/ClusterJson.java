@@ -28,7 +28,7 @@ final class ClusterJson {
     private static final MemberReport.Replica NO_REPLICA =
             new MemberReport.Replica(null, null, null, null, null, null, null, null);
     private static final MemberReport.Upkeep NO_UPKEEP =
-            new MemberReport.Upkeep(null, null, null, null, null, null, null, null, null);
+            new MemberReport.Upkeep(null, null, null, null, null, null, null, null, null, null);
 
     private ClusterJson() {}
 
@@ -120,6 +120,7 @@ final class ClusterJson {
                 positiveOrNull(upkeep.memory().indexPercent()),
                 emptyToNull(upkeep.memory().fullShares()),
                 emptyToNull(upkeep.missingKeys()),
+                emptyToNull(upkeep.keyFileProblem()),
                 backups.everyMillis() == 0
                         ? null
                         : new MemberReport.Backups(

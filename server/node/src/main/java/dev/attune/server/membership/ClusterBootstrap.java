@@ -5,6 +5,7 @@ import dev.attune.centre.audit.Audit;
 import dev.attune.centre.auth.TokenRecord;
 import dev.attune.centre.auth.TokenService;
 import dev.attune.centre.cluster.Member;
+import dev.attune.centre.cluster.RestoreService;
 import dev.attune.centre.keyspace.Keyspace;
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,25 +60,32 @@ public final class ClusterBootstrap {
         this.clock = clock;
     }
 
-    /** Initialises the cluster unless that was done; completes with whether this call did it. */
+    /** Initialises the cluster unless that was done; completes with whether this call created the first token. */
     public CompletableFuture<Boolean> initialise() {
         return read(KeyRange.key(CLUSTER_ID)).thenCompose(found -> {
             if (!found.keyValues().isEmpty()) return CompletableFuture.completedFuture(false);
-            TokenRecord record = givenToken.map(this::permanentToken).orElseGet(this::temporaryToken);
-            Operation txn = new Operation.Txn(
-                    List.of(Compare.absent(CLUSTER_ID)),
-                    List.of(
-                            Operation.Put.of(
-                                    CLUSTER_ID, Bytes.utf8(UUID.randomUUID().toString())),
-                            Operation.Put.of(record.key(), record.value()),
-                            audit(record, "bootstrap")),
-                    List.of());
-            return keyspace.write(new Command.Mutate(null, txn)).thenApply(done -> {
-                boolean won = succeeded(done);
-                if (!won && givenToken.isEmpty()) removeToken();
-                return won;
-            });
+            return read(KeyRange.key(RestoreService.PREDECESSORS))
+                    .thenCompose(restored -> restored.keyValues().isEmpty()
+                            ? initialiseEmptyCluster()
+                            : assignClusterId(List.of()).thenApply(won -> false));
         });
+    }
+
+    private CompletableFuture<Boolean> initialiseEmptyCluster() {
+        TokenRecord record = givenToken.map(this::permanentToken).orElseGet(this::temporaryToken);
+        return assignClusterId(List.of(Operation.Put.of(record.key(), record.value()), audit(record, "bootstrap")))
+                .thenApply(won -> {
+                    if (!won && givenToken.isEmpty()) removeToken();
+                    return won;
+                });
+    }
+
+    /** Completes with false, and writes nothing, if the cluster already has an id. */
+    private CompletableFuture<Boolean> assignClusterId(List<Operation> attached) {
+        List<Operation> writes = new ArrayList<>(attached);
+        writes.add(0, Operation.Put.of(CLUSTER_ID, Bytes.utf8(UUID.randomUUID().toString())));
+        Operation txn = new Operation.Txn(List.of(Compare.absent(CLUSTER_ID)), writes, List.of());
+        return keyspace.write(new Command.Mutate(null, txn)).thenApply(ClusterBootstrap::succeeded);
     }
 
     /**

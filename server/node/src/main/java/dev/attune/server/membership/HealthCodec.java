@@ -32,6 +32,7 @@ final class HealthCodec {
                 .varint(upkeep.memory().indexPercent())
                 .text(String.join(",", upkeep.memory().fullShares()))
                 .text(String.join(",", upkeep.missingKeys()))
+                .text(upkeep.keyFileProblem())
                 .toArray();
     }
 
@@ -60,7 +61,8 @@ final class HealthCodec {
                 in.remaining() == 0
                         ? MemberHealth.Memory.UNKNOWN
                         : new MemberHealth.Memory(in.varint(Integer.MAX_VALUE), split(in.text())),
-                in.remaining() == 0 ? List.of() : split(in.text()));
+                in.remaining() == 0 ? List.of() : split(in.text()),
+                in.remaining() == 0 ? "" : in.text());
     }
 
     private static Optional<List<String>> secretKeys(Decoder in) {

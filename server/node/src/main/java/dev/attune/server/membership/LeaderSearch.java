@@ -74,7 +74,8 @@ public final class LeaderSearch {
     }
 
     private synchronized void learnt(PeerView standing, MemberId leader) {
-        if (turns < PATIENT_TURNS) return;
+        // A follower may not know yet that this node has stepped down.
+        if (turns < PATIENT_TURNS || leader.equals(self.id())) return;
         if (!standing.takesPart()) {
             // A Raft member leaves and joins again to recover. Unlike a removed member, it keeps its address meanwhile.
             if (status.get().role() == LogStatus.Role.REPAIRING

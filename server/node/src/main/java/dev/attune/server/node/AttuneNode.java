@@ -331,13 +331,13 @@ public final class AttuneNode implements AutoCloseable {
         try {
             initialised = core.status().isLeader() ? bootstrap.initialise() : CompletableFuture.completedFuture(false);
             initialised
-                    .thenCompose(
-                            first -> core.clusterId().isEmpty() || core.status().role() == LogStatus.Role.REPAIRING
-                                    ? CompletableFuture.failedFuture(new IllegalStateException("not ready yet"))
-                                    : bootstrap
-                                            .announce(options.self(peerPort(), apiPort))
-                                            .thenCompose(done -> bootstrap.ensureAdministrator())
-                                            .thenApply(done -> first))
+                    .thenCompose(first -> core.clusterId().isEmpty()
+                                    || core.status().role() == LogStatus.Role.REPAIRING
+                            ? CompletableFuture.failedFuture(new IllegalStateException("not ready yet"))
+                            : core.catchUp()
+                                    .thenCompose(current -> bootstrap.announce(options.self(peerPort(), apiPort)))
+                                    .thenCompose(done -> bootstrap.ensureAdministrator())
+                                    .thenApply(done -> first))
                     .whenComplete((first, failure) -> {
                         if (failure == null) ready.complete(first);
                         else again();
@@ -414,7 +414,8 @@ public final class AttuneNode implements AutoCloseable {
                 Optional.of(secretKeys.keys().fingerprints()),
                 restoredClients.countRefusingHosts(),
                 core.measureMemory(),
-                secretKeys.missingKeys());
+                secretKeys.missingKeys(),
+                secretKeys.problem());
     }
 
     private void renewTls() throws IOException {

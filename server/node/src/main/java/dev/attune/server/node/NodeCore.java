@@ -4,7 +4,9 @@ import dev.attune.centre.cluster.ClusterOperations;
 import dev.attune.centre.cluster.Member;
 import dev.attune.centre.cluster.MemberHealth;
 import dev.attune.centre.keyspace.Keyspace;
+import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.LeaseTracker;
+import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
@@ -20,6 +22,7 @@ import dev.attune.server.keyspace.NodeLeases;
 import dev.attune.server.keyspace.ReplicatedKeyspace;
 import dev.attune.server.keyspace.RevisionWaiters;
 import dev.attune.server.membership.AddressTable;
+import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.membership.HashCheck;
 import dev.attune.server.membership.LeaderSearch;
 import dev.attune.server.membership.NodeLoadCache;
@@ -77,6 +80,7 @@ public final class NodeCore implements AutoCloseable {
     private final PeerCalls peers;
     private final AddressTable addresses;
     private final File disk;
+    private volatile boolean caughtUp;
     private volatile Optional<LeaderSearch> search = Optional.empty();
     private volatile IntSupplier instances = () -> 0;
     private volatile Supplier<MemberHealth.Upkeep> upkeep = () -> MemberHealth.Upkeep.UNKNOWN;
@@ -275,7 +279,14 @@ public final class NodeCore implements AutoCloseable {
                             .map(why -> ": " + why)
                             .orElse(""));
         if (clusterId().isEmpty()) return Optional.of("the cluster is not initialised yet");
-        return Optional.empty();
+        return caughtUp ? Optional.empty() : Optional.of(MemberHealth.Upkeep.CATCHING_UP);
+    }
+
+    /** Completes when this node has applied all writes that were committed before the call. A voter is not ready until that has happened once. */
+    CompletableFuture<Void> catchUp() {
+        return new KeyspaceClient(keyspace)
+                .one(ClusterBootstrap.CLUSTER_ID, ReadLevel.LINEARIZABLE)
+                .thenRun(() -> caughtUp = true);
     }
 
     SessionServices.Topology topology() {

@@ -71,8 +71,8 @@ public final class OfflineBackup {
             }
             String clusterId = ReplicatedCluster.clusterId(host);
             if (clusterId.isEmpty())
-                throw new IOException(
-                        "the data directory holds no data" + (logProblem.isEmpty() ? "" : ": " + logProblem));
+                throw new IOException("the data directory holds no data, or its cluster has never started"
+                        + (logProblem.isEmpty() ? "" : ": " + logProblem));
             try (FileChannel file = FileChannel.open(
                     target,
                     StandardOpenOption.CREATE,

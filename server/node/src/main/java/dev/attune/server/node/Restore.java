@@ -45,7 +45,7 @@ import java.util.stream.Stream;
  * with an identity and members of its own, so that neither nodes nor clients take it for the old cluster.
  *
  * <p>Each member of a cluster of several is restored from the same file with the same list of peers. All that differs
- * from the backup follows from these, so the members begin with equal states (G8).
+ * from the backup follows from these, so the members begin with equal states (G8). The first leader then chooses the cluster id, which must differ if the same backup is restored again.
  */
 public final class Restore {
     private static final int PREDECESSORS_MAX = 8;
@@ -56,10 +56,16 @@ public final class Restore {
      * What was restored.
      *
      * @param from the cluster that the backup is of
-     * @param clusterId the new cluster
+     * @param clusterId the new cluster; empty if its first leader will choose the id
      * @param revision the newest revision; one more than the backup's, for the new identity
      */
-    public record Restored(String from, String clusterId, long revision) {}
+    public record Restored(String from, String clusterId, long revision) {
+        /** Returns the line that reports the restore. */
+        public String describe() {
+            return "restored revision " + revision + " of cluster " + from + " as new cluster "
+                    + (clusterId.isEmpty() ? "(gets its id at startup)" : clusterId);
+        }
+    }
 
     /**
      * Checks the whole backup, then writes; the directory gets its identity last, so that one that was not finished is
@@ -119,7 +125,7 @@ public final class Restore {
 
     private static Restored write(NodeOptions options, Path backup, SnapshotHeader header) throws IOException {
         String networkId = networkId(options, header);
-        String clusterId = named(networkId + "/" + header.clusterId());
+        String clusterId = options.peers().size() > 1 ? "" : UUID.randomUUID().toString();
         Path directory = options.dataDirectory();
         long revision;
         try (Store store =
@@ -144,7 +150,7 @@ public final class Restore {
         String networkId = networkId(options, header);
         new NodeIdentity(options.id(), networkId, options.consensus().engine(), true, false)
                 .write(options.dataDirectory());
-        return new Restored(header.clusterId(), named(networkId + "/" + header.clusterId()), 0);
+        return new Restored(header.clusterId(), "", 0);
     }
 
     /** Other than that of the old cluster, even with the same addresses. */
@@ -162,7 +168,10 @@ public final class Restore {
         List<Operation> changes = new ArrayList<>();
         changes.add(Operation.Put.of(RestoreService.PREDECESSORS, predecessors(store)));
         changes.add(Operation.Delete.of(RestoreService.ACCEPTED));
-        changes.add(Operation.Put.of(ClusterBootstrap.CLUSTER_ID, Bytes.utf8(clusterId)));
+        changes.add(
+                clusterId.isEmpty()
+                        ? Operation.Delete.of(ClusterBootstrap.CLUSTER_ID)
+                        : Operation.Put.of(ClusterBootstrap.CLUSTER_ID, Bytes.utf8(clusterId)));
         read(store, KeyRange.prefix(Member.folder())).forEach(each -> changes.add(Operation.Delete.of(each.key())));
         Optional<String> token = options.administratorToken();
         // Without a clock: the record must be the same on all members.

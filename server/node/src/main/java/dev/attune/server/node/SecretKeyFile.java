@@ -27,7 +27,7 @@ final class SecretKeyFile {
 
     private final SecretKeys keys;
     private volatile Optional<MissingKeyScanner> scanner = Optional.empty();
-    private String lastProblem = "";
+    private volatile String lastProblem = "";
 
     private SecretKeyFile(SecretKeys keys) {
         this.keys = keys;
@@ -96,6 +96,11 @@ final class SecretKeyFile {
         MissingKeyScanner started = new MissingKeyScanner(new KeyspaceClient(core.keyspace()), keys);
         scanner = Optional.of(started);
         core.threads().backups().scheduleWithFixedDelay(started::poll, 0, 1, TimeUnit.SECONDS);
+    }
+
+    /** Returns why the last reload failed; empty if it succeeded. */
+    String problem() {
+        return lastProblem;
     }
 
     List<String> missingKeys() {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Mounts the session protocol. Any token may open a session; what it may do is asked per operation. */
 public final class SessionRoutes implements Routes {
 
+    private static final short STATUS_TRY_AGAIN = 1013;
+
     private final SessionServices services;
     private final Gate gate;
     private final SubscriptionThrottle throttle = new SubscriptionThrottle();
@@ -54,6 +56,11 @@ public final class SessionRoutes implements Routes {
     public void mount(RouteTable table) {
         table.webSocket(new RouteTable.WebSocketRoute(
                 SessionProtocol.PATH, Permission.KNOWN, "openSession", subprotocols, (socket, principal) -> {
+                    // A restored cluster has tokens before it has an id. A client would bind itself to the empty id.
+                    if (services.hello().get().clusterId().isEmpty()) {
+                        socket.close(STATUS_TRY_AGAIN, "the cluster is not initialised yet");
+                        return;
+                    }
                     var session =
                             new ServerSession(services, gate, socket, principal, Vertx.currentContext(), throttle);
                     open.add(session);

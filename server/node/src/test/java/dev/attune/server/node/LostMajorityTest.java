@@ -88,6 +88,22 @@ final class LostMajorityTest {
 
     @ParameterizedTest
     @EnumSource(Engine.class)
+    void restartedNode_isReadyOnlyWithTheWritesThatItMissed(Engine engine) throws Exception {
+        startThree(engine);
+        nodes.get(2).close();
+        for (int i = 0; i < 40; i++) put("x".repeat(500_000));
+        long missed = nodes.get(0).core().revision();
+
+        nodes.set(2, start(2, engine));
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> nodes.get(2).core().notReady().isEmpty());
+
+        assertThat(nodes.get(2).core().revision()).isGreaterThanOrEqualTo(missed);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Engine.class)
     void removalThatBreaksTheMajority_isRefused_andTheLastNodeCanBeBackedUp(Engine engine) throws Exception {
         startThree(engine);
         nodes.get(2).close();

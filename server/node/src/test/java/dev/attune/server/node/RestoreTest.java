@@ -91,14 +91,20 @@ final class RestoreTest {
     @EnumSource(Engine.class)
     @DisplayName("O2, G8: three members restored from one file are one cluster with equal states, by either engine")
     void threeRestoredMembers_areOneClusterWithEqualStates(Engine engine) throws Exception {
-        List<Member> members = new ArrayList<>();
         List<Integer> ports = Ports.free(3);
+
+        assertThat(restoreThree(engine, ports, "first")).isNotEqualTo(restoreThree(engine, ports, "second"));
+    }
+
+    /** Returns the new cluster id. */
+    private String restoreThree(Engine engine, List<Integer> ports, String name) throws Exception {
+        List<Member> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) members.add(new Member(new MemberId("m" + i), "127.0.0.1:" + ports.get(i), ""));
         List<AttuneNode> nodes = new ArrayList<>();
         try {
             for (int i = 0; i < 3; i++) {
                 NodeOptions options = NodeOptions.single(
-                                new MemberId("m" + i), directory.resolve("m" + i), 0, ports.get(i))
+                                new MemberId("m" + i), directory.resolve(name + i), 0, ports.get(i))
                         .withPeers(members)
                         .withEngine(engine);
                 StringWriter out = new StringWriter();
@@ -132,8 +138,10 @@ final class RestoreTest {
                         .isEqualTo(nodes.get(0).core().clusterId())
                         .isNotEqualTo(oldCluster);
                 assertThat(node.core().status().membership().voters()).hasSize(3);
+                assertThat(node.tokenFile()).doesNotExist();
             }
             awaitEqualStates(nodes);
+            return nodes.get(0).core().clusterId();
         } finally {
             nodes.forEach(AttuneNode::close);
         }

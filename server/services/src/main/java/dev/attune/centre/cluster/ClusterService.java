@@ -94,7 +94,9 @@ public final class ClusterService {
     }
 
     private static boolean canVote(@Nullable MemberHealth health) {
-        return health != null && !health.upkeep().notReady().equals(MemberHealth.Upkeep.REPAIRING);
+        return health != null
+                && !Set.of(MemberHealth.Upkeep.REPAIRING, MemberHealth.Upkeep.CATCHING_UP)
+                        .contains(health.upkeep().notReady());
     }
 
     /** Hands leadership over. */

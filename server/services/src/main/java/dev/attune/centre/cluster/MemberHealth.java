@@ -32,6 +32,7 @@ public record MemberHealth(
      * @param secretKeys the fingerprints of its encryption keys; empty when unknown
      * @param refusingHosts the number of hosts whose clients refuse this restored cluster
      * @param missingKeys the IDs of the encryption keys that current releases need and it lacks
+     * @param keyFileProblem why a restart would not load its encryption keys; empty if it would
      */
     public record Upkeep(
             long clockMillis,
@@ -41,14 +42,27 @@ public record MemberHealth(
             Optional<List<String>> secretKeys,
             int refusingHosts,
             Memory memory,
-            List<String> missingKeys) {
+            List<String> missingKeys,
+            String keyFileProblem) {
         /** For a witness, or a version that does not report its encryption keys. */
         public Upkeep(long clockMillis, String notReady, long certificateEndsMillis, Backups backups) {
-            this(clockMillis, notReady, certificateEndsMillis, backups, Optional.empty(), 0, Memory.UNKNOWN, List.of());
+            this(
+                    clockMillis,
+                    notReady,
+                    certificateEndsMillis,
+                    backups,
+                    Optional.empty(),
+                    0,
+                    Memory.UNKNOWN,
+                    List.of(),
+                    "");
         }
 
         /** The value of {@code notReady} while a member recovers its log and has no vote. */
         public static final String REPAIRING = "its log is damaged and is being fetched from the other members";
+
+        /** The value of {@code notReady} until a member has the writes that it missed before its start. */
+        public static final String CATCHING_UP = "it is catching up with the leader";
 
         /** Of a node that is starting, or whose release does not tell. */
         public static final Upkeep UNKNOWN = new Upkeep(0, "", 0, Backups.NONE);

@@ -52,10 +52,9 @@ public final class SecretKeys {
     }
 
     /**
-     * Reads the file again and returns whether the keys changed. The keys stay when the file is missing or empty, as it
-     * is for a moment while an editor saves it.
+     * Reads the file again and returns whether the keys changed. After a failure, the loaded keys stay in use.
      *
-     * @throws IOException when the file cannot be read, is malformed, or is readable by others than its owner
+     * @throws IOException when the file has lost all keys, cannot be read, is malformed, or is readable by others than its owner
      */
     public boolean reload() throws IOException {
         if (file == null) return false;
@@ -64,11 +63,12 @@ public final class SecretKeys {
             read = parse(file, TextFile.read(file.toString(), Files.readAllBytes(file)));
             requirePrivate(file);
         } catch (NoSuchFileException e) {
-            return false;
+            read = List.of();
         } catch (UnreadableTextException e) {
             throw new IOException(e.getMessage(), e);
         }
-        if (read.isEmpty() || read.equals(keys)) return false;
+        if (read.equals(keys)) return false;
+        if (read.isEmpty()) throw new IOException(file + ": is missing or has no key");
         keys = read;
         return true;
     }

@@ -101,6 +101,11 @@ final class OperatorRecoveryTest {
             Files.move(directory.resolve("old/secret-keys"), directory.resolve("new/secret-keys"));
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(attune("cluster doctor")).doesNotContain("cannot decrypt"));
+
+            Files.delete(directory.resolve("new/secret-keys"));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("cluster doctor"))
+                    .startsWith("1 ")
+                    .contains("cannot read its encryption keys"));
         }
     }
 

@@ -208,6 +208,7 @@ final class ConfigFeed extends Stream {
         if (saved == null || offered.source() == ConfigSource.CENTRE) return;
         ConfigSnapshot cached = current.complete(saved.state(), ConfigSource.SNAPSHOT, saved.savedMillis());
         offered = cached;
+        session.cluster().expect(saved.clusterId());
         if (role != SubscriptionRole.SUPERVISOR) {
             current = cached;
             return;
@@ -250,7 +251,7 @@ final class ConfigFeed extends Stream {
     /** Returns whether the active values come from a cluster that the session's cluster was restored from. */
     private boolean isRestored() {
         SnapshotStore.Saved known = pin;
-        return known != null && session.succeeds(known.clusterId());
+        return known != null && session.cluster().succeeds(known.clusterId());
     }
 
     @Override

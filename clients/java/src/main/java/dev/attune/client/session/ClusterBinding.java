@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
  * The cluster that a session is bound to. A session refuses other clusters (S5), except a restored copy of its own cluster that an
  * administrator has accepted. A session whose options name a cluster id refuses that copy, too.
  */
-final class ClusterBinding {
+public final class ClusterBinding {
     private static final System.Logger LOG = System.getLogger(ClusterBinding.class.getName());
 
     private final boolean pinned;
     private volatile @Nullable String id;
+    private volatile @Nullable String cachedId;
     private volatile List<String> predecessors = List.of();
     private volatile String lastRefused = "";
 
@@ -26,7 +27,13 @@ final class ClusterBinding {
         return id;
     }
 
-    boolean succeeds(String earlierId) {
+    /** Refuses other clusters than this one, whose cached values are in use. Has no effect once a cluster has responded. */
+    public void expect(String cached) {
+        cachedId = cached;
+    }
+
+    /** Returns whether an administrator accepted the current cluster as the restored copy of an earlier one. */
+    public boolean succeeds(String earlierId) {
         return predecessors.contains(earlierId);
     }
 
@@ -36,7 +43,7 @@ final class ClusterBinding {
      * @param connected whether the bound cluster still responds, so that there is no reason to switch
      */
     boolean accepts(Link link, String offered, boolean connected) {
-        String bound = id;
+        String bound = id == null ? cachedId : id;
         if (bound == null || bound.equals(offered)) return true;
         if (!pinned && !connected && link.predecessors().contains(bound)) return true;
         String reason = link.endpoint().getAuthority() + ": cluster " + offered + " (expected: " + bound + ")";

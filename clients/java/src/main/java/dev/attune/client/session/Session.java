@@ -205,9 +205,8 @@ public final class Session implements AutoCloseable {
         return cluster.id();
     }
 
-    /** Returns whether an administrator accepted the current cluster as the restored copy of an earlier one. */
-    public boolean succeeds(String earlierClusterId) {
-        return cluster.succeeds(earlierClusterId);
+    public ClusterBinding cluster() {
+        return cluster;
     }
 
     /** Returns a readable description of why the session is disconnected. */

@@ -154,6 +154,41 @@ final class OperatorRecoveryTest {
         }
     }
 
+    @Test
+    @Tag("full")
+    void applicationFromTheOfflineCache_isReportedUntilTheRestoreIsAccepted() throws Exception {
+        InstanceSpec instance = InstanceSpec.of("i1", "prod", "orders");
+        Path cache = directory.resolve("cache");
+        AttuneNode old = start("old");
+        AttuneClient.Builder clients = AttuneClient.builder()
+                .endpoints("127.0.0.1:" + port)
+                .token(token)
+                .snapshotDirectory(cache);
+        try (old;
+                AttuneClient client = clients.build()) {
+            assertThat(attune("put " + FILE + " --text v=backup")).startsWith("0 ");
+            assertThat(attune("cluster snapshot save backup")).startsWith("0 ");
+            assertThat(attune("put " + FILE + " --text v=lost")).startsWith("0 ");
+            client.config(instance);
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(cache).isDirectoryContaining("glob:**.snapshot"));
+        }
+        Restore.into(options("new"), directory.resolve("backup"));
+
+        try (AttuneClient client = clients.build()) {
+            Config config = client.config(instance);
+            AttuneNode restored = start("new");
+            try (restored) {
+                await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("cluster doctor"))
+                        .contains("on 1 host refuse"));
+                assertThat(config.get("v")).contains("lost");
+
+                assertThat(attune("cluster accept-restore")).startsWith("0 ");
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(config.get("v")).contains("backup"));
+            }
+        }
+    }
+
     @ParameterizedTest
     @Tag("full")
     @CsvSource({

@@ -16,8 +16,8 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.text.TextFile;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -182,7 +182,7 @@ public final class SecretMarks {
         if (SecretSyntax.isEncryptedFile(old)) return markWholeFile(content, false);
         String text = Documents.decode(content);
         if (text.startsWith(MARK) || SecretSyntax.isEncryptedFile(text)) return content;
-        Set<String> secretKeys = listSecretKeys(file, format, current);
+        Map<String, String> secretKeys = listSecretKeys(file, format, current);
         if (secretKeys.isEmpty()) {
             if (isSecret(text)) return content;
             throw new AttuneException(
@@ -191,22 +191,39 @@ public final class SecretMarks {
                             + " before each secret; attune put replaces the file as it is)");
         }
 
-        return KeyEdits.mapped(
-                parse(file, format, content, text),
-                (key, value) -> secretKeys.contains(key) && !isSecret(value) ? MARK + value : value);
+        return KeyEdits.mapped(parseWithUnmarkedSecrets(file, format, content), (key, value) -> {
+            String prefix = secretKeys.get(key);
+            if (prefix == null || isSecret(value)) return value;
+            // An encrypted placeholder would not be resolved.
+            int start = prefix.contains("${") && value.startsWith(prefix) ? prefix.length() : 0;
+            return value.substring(0, start) + MARK + value.substring(start);
+        });
     }
 
-    /** Returns no keys if the content has none in this format, as after a change of the format. */
-    private static Set<String> listSecretKeys(String file, Format format, Bytes content) {
-        Set<String> keys = new TreeSet<>();
+    /** A parser's message may quote any of the secrets. */
+    private static Document parseWithUnmarkedSecrets(String file, Format format, Bytes content) {
+        try {
+            return Document.stored(file, format, content);
+        } catch (InvalidDocumentException e) {
+            throw new InvalidDocumentException(
+                    e.line(),
+                    e.column(),
+                    "not valid " + format + " (details are omitted, because the file has secrets)");
+        }
+    }
+
+    /** Returns the plaintext before each key's secret. Empty if the content has no keys in this format. */
+    private static Map<String, String> listSecretKeys(String file, Format format, Bytes content) {
+        Map<String, String> keys = new TreeMap<>();
         try {
             for (Part part : Document.stored(file, format, content).documents())
                 part.keys().forEach((key, value) -> {
-                    if (isSecret(value)) keys.add(key);
+                    if (isSecret(value))
+                        keys.put(key, value.substring(0, Math.max(0, value.indexOf(SecretSyntax.ENCRYPTED_START))));
                 });
             return keys;
         } catch (InvalidDocumentException otherFormat) {
-            return Set.of();
+            return Map.of();
         }
     }
 

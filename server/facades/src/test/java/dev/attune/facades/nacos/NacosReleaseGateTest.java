@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.centre.keyspace.ReadLevel;
-import dev.attune.config.format.Document;
+import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
@@ -49,7 +49,9 @@ final class NacosReleaseGateTest {
 
     private String readKey(String dataId, Format format, String key) throws Exception {
         String content = nacos.send("GET", CONFIGS + dataId, "").join().body();
-        return Document.read(dataId, format, Bytes.utf8(content)).keys().get(key);
+        return Documents.findKeys(dataId, format, Bytes.utf8(content))
+                .orElseThrow()
+                .getOrDefault(key, "");
     }
 
     private String readStored(String file) {
@@ -131,6 +133,42 @@ final class NacosReleaseGateTest {
     }
 
     @Test
+    void secretThatMovesOrComesFromABeta_needsItsMark() throws Exception {
+        publish("list.yaml", "", "u: [{n: a}, {n: b, pw: '{secret}hunter2'}]");
+        assertThat(publish("list.yaml", "", "u: [{n: b, pw: hunter2}]"))
+                .contains("repeats a secret")
+                .doesNotContain("hunter2");
+        assertThat(publish("list.yaml", "", "u: *hunter2")).startsWith("400").doesNotContain("hunter2");
+        assertThat(publish("list.yaml", "", "u: [{n: a}]")).isEqualTo(OK);
+
+        assertThat(publish("list.yaml&betaIps=10.0.0.1", "", "pw: '{secret}hunter3'"))
+                .isEqualTo(OK);
+        for (String dataId : List.of("list.yaml", "list.yaml&betaIps=10.0.0.1"))
+            assertThat(publish(dataId, "", "pw: hunter3")).contains("repeats a secret");
+    }
+
+    @Test
+    void placeholderBeforeASecret_staysInPlaintext() throws Exception {
+        publish("db.yaml", "", "h: a\nurl: '${h}?p={secret}hunter2'");
+        assertThat(publish("db.yaml", "", "h: b\nurl: '${h}?p=hunter2'")).isEqualTo(OK);
+        assertThat(readStored("db.yaml")).contains("${h}?p={sealed:");
+    }
+
+    @Test
+    void backslashInASecret_needsAKnownFormat() throws Exception {
+        assertThat(publish("db", "text", "pw={secret}a\\b")).contains("backslash");
+        assertThat(publish("db", "properties", "pw={secret}a\\b")).isEqualTo(OK);
+    }
+
+    @Test
+    void editInAnotherFormat_cannotBreakTheFile() throws Exception {
+        publish("db", "json", "{\"n\":1}");
+        assertThatThrownBy(() -> nacos.release("orders", "db", "{\"n\":1}\nn=2"))
+                .hasMessageContaining("--format json");
+        nacos.release("orders", "db", "{\"n\":2}");
+    }
+
+    @Test
     void schema_validatesThePublishedType() throws Exception {
         nacos.release(
                 "orders",
@@ -140,6 +178,7 @@ final class NacosReleaseGateTest {
 
         assertThat(publish("db", "yaml", "pool:\n  size: 99\n")).startsWith("400");
         assertThat(publish("db", "yaml", "pool:\n  size: 9\n")).isEqualTo(OK);
+        assertThat(publish("db", "properties", "pool:\n  size: 99\n")).startsWith("412");
     }
 
     @Test
@@ -149,6 +188,8 @@ final class NacosReleaseGateTest {
 
         assertThat(publish("db", "yaml", "pool:\n  size: 99\n")).contains("rollout policy careful");
         assertThat(publish("db", "yaml", "pool:\n  size: 1\nother: 2\n")).isEqualTo(OK);
+        assertThat(publish("db", "properties", "pool:\n  size: 1\nother: 2\n")).contains("rollout policy careful");
+        assertThat(publish("new", "yaml", "pool:\n  size: 1\n")).contains("rollout policy careful");
     }
 
     @Test

@@ -78,8 +78,7 @@ public final class FileService {
      */
     public CompletableFuture<PublishResult> publish(Principal caller, Coordinate file, Bytes text, Edit edit) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        Draft draft =
-                writes.draft(caller, edit).withMayReadSecrets(caller.rights().allows(Verb.READ_SECRET, file));
+        Draft draft = writes.draftContent(caller, file, edit);
         return new ContentCounter(writes)
                 .checkKeys(file, edit.format(), text)
                 .thenCompose(few -> writes.publish(file, text, edit, draft));
@@ -151,7 +150,7 @@ public final class FileService {
     public CompletableFuture<PublishResult> gray(
             Principal caller, Coordinate file, GrayDraft rule, Bytes text, Edit edit) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        Draft draft = writes.draft(caller, edit);
+        Draft draft = writes.draftContent(caller, file, edit);
         return new ContentCounter(writes)
                 .checkKeys(file, null, text)
                 .thenCompose(few -> grayWrites.gray(file, rule, text, edit, draft));

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param pointer empty when there never was such a file
  * @param unchanged hold while the settings are still these
  * @param level how new whatever else the write rests on must be
+ * @param requestedType see {@link Edit#servedType}
  */
 record FileSnapshot(
         Coordinate file,
@@ -34,7 +35,8 @@ record FileSnapshot(
         EnvironmentSettings environment,
         List<Compare> unchanged,
         ReadLevel level,
-        long revision) {
+        long revision,
+        @Nullable String requestedType) {
 
     /** The settings that were read before. */
     record SettingsCache(DecodedCache<FileSettings> files, DecodedCache<EnvironmentSettings> environments) {
@@ -67,7 +69,8 @@ record FileSnapshot(
                             Compare.modRevisionIs(settingsKey, revision(settings)),
                             Compare.modRevisionIs(environmentKey, revision(environment))),
                     level,
-                    found.revision());
+                    found.revision(),
+                    null);
         });
     }
 
@@ -85,7 +88,7 @@ record FileSnapshot(
         if (declared == null || declared == format()) return this;
         String word = declared.requireAllowedFor(file.file()) == Format.of(file.file()) ? "" : declared.word();
         FileSettings wanted = FileRequests.checked(() -> settings.withFormat(word));
-        return new FileSnapshot(file, pointer, wanted, environment, unchanged, level, revision);
+        return new FileSnapshot(file, pointer, wanted, environment, unchanged, level, revision, requestedType);
     }
 
     /** Returns the snapshot as if an edit were stored. Fails with {@code CONFLICT} if the edit is outdated. */
@@ -94,7 +97,11 @@ record FileSnapshot(
         if (!edit.before().equals(settings))
             throw new AttuneException(
                     ErrorCode.CONFLICT, "The settings of " + file + " were modified after the change was made.");
-        return new FileSnapshot(file, pointer, edit.after(), environment, unchanged, level, revision);
+        return new FileSnapshot(file, pointer, edit.after(), environment, unchanged, level, revision, requestedType);
+    }
+
+    FileSnapshot withRequestedType(@Nullable String type) {
+        return new FileSnapshot(file, pointer, settings, environment, unchanged, level, revision, type);
     }
 
     /** The file as it is; fails with {@code NOT_FOUND} when there is none. */

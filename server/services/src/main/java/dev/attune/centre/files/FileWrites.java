@@ -1,6 +1,7 @@
 package dev.attune.centre.files;
 
 import dev.attune.access.Principal;
+import dev.attune.access.Verb;
 import dev.attune.centre.audit.Audit;
 import dev.attune.centre.files.ReleaseGate.Clearance;
 import dev.attune.centre.keyspace.Keyspace;
@@ -15,7 +16,6 @@ import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
-import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.Draft;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlan;
@@ -34,7 +34,6 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,18 +122,19 @@ public final class FileWrites {
 
     /** Releases a content. A format other than null is stored in the file's settings by the same transaction. */
     CompletableFuture<PublishResult> publish(Coordinate file, Bytes given, Edit edit, Draft draft) {
-        Function<FileSnapshot, CompletableFuture<Document>> parser = createParser(given, edit);
+        ContentParser parser = new ContentParser(this, given, draft);
         List<TunedKey> kept = new ArrayList<>();
         AtomicBoolean isTuned = new AtomicBoolean();
         return change(file, stored -> {
-                    FileSnapshot snapshot = stored.withFormat(ServedFormat.choose(stored, edit, given));
+                    FileSnapshot snapshot = ServedFormat.adopt(
+                            stored.withFormat(edit.format()).withRequestedType(edit.servedType()), given);
                     Bytes key = FileSettings.key(file.environment(), file.application(), file.file());
                     UnaryOperator<TxnAttachments> setting = also -> snapshot.format() == stored.format()
                             ? also
                             : also.with(Operation.Put.of(
                                             key, snapshot.settings().encode()))
                                     .withFormatChange();
-                    return parser.apply(snapshot).thenCompose(text -> {
+                    return parser.parse(snapshot).thenCompose(text -> {
                         // An author who names the base release has seen the tuned values.
                         if (draft.baseRelease() != Draft.ANY_BASE || text.format() != Format.of(file.file()))
                             return publishPlan(snapshot, text, setting, draft);
@@ -176,31 +176,9 @@ public final class FileWrites {
         return FileSnapshot.read(reads, known, file, level).thenCompose(declared::findTuned);
     }
 
-    /** Returns a parser for the attempts of one write. It parses again only if the format has changed. */
-    Function<FileSnapshot, CompletableFuture<Document>> createParser(Bytes content, Edit edit) {
-        Map<Format, CompletableFuture<Document>> parsed = new EnumMap<>(Format.class);
-        Function<FileSnapshot, CompletableFuture<Document>> parser = snapshot -> parsed.computeIfAbsent(
-                snapshot.format(),
-                format -> CompletableFuture.supplyAsync(
-                        () -> parseAndEncrypt(snapshot.file(), format, content),
-                        LargeWork.executorFor(content.size(), workers)));
-        String type = edit.servedType();
-        if (type == null) return parser;
-        // Nacos clients read secrets without their marks, and send them back that way.
-        return snapshot -> readCurrentContent(snapshot)
-                .thenCompose(current -> SecretSyntax.mayHaveEncrypted(current)
-                        ? parseKeepingSecrets(snapshot, current, content)
-                        : parser.apply(snapshot))
-                .thenApply(document -> ServedFormat.requireDeclared(snapshot, type, document));
-    }
-
-    private CompletableFuture<Document> parseKeepingSecrets(FileSnapshot snapshot, Bytes current, Bytes content) {
-        Coordinate file = snapshot.file();
-        Format format = snapshot.format();
-        return CompletableFuture.supplyAsync(
-                () -> parseAndEncrypt(
-                        file, format, SecretMarks.replaceKeepingSecrets(file.file(), format, current, content)),
-                LargeWork.executorFor(current.size() + content.size(), workers));
+    /** Returns the draft for a whole content, whose secrets may be compared with the stored ones if the caller may read those. */
+    Draft draftContent(Principal caller, Coordinate file, Edit edit) {
+        return draft(caller, edit).withMayReadSecrets(caller.rights().allows(Verb.READ_SECRET, file));
     }
 
     /** Returns a write path on another keyspace. It shares no cache with this one. */

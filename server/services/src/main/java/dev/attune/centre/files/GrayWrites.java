@@ -11,7 +11,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Writes the canary (gray) rules of a file. It checks no permissions: {@link FileService} does. Thread-safe; never blocks. */
 final class GrayWrites {
@@ -29,9 +28,11 @@ final class GrayWrites {
 
     /** Releases {@code text} to the instances of a gray rule only. */
     CompletableFuture<PublishResult> gray(Coordinate file, GrayDraft rule, Bytes given, Edit edit, Draft draft) {
-        Function<FileSnapshot, CompletableFuture<Document>> parser = writes.createParser(given, edit);
-        return writes.change(
-                file, snapshot -> parser.apply(snapshot).thenCompose(text -> grayPlan(snapshot, rule, text, draft)));
+        ContentParser parser = new ContentParser(writes, given, draft);
+        return writes.change(file, stored -> {
+            FileSnapshot snapshot = stored.withRequestedType(edit.servedType());
+            return parser.parse(snapshot).thenCompose(text -> grayPlan(snapshot, rule, text, draft));
+        });
     }
 
     private CompletableFuture<FilePlan> grayPlan(FileSnapshot snapshot, GrayDraft rule, Document text, Draft draft) {

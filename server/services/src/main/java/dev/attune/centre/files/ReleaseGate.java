@@ -278,7 +278,7 @@ final class ReleaseGate {
     }
 
     private CompletableFuture<Void> requireUsableSecrets(FileSnapshot snapshot, Document content) {
-        ServedFormat.requireDeclared(snapshot, "", content);
+        ServedFormat.requireDeclared(snapshot, content);
         ServedFormat.requireUnambiguous(snapshot.file(), content);
         UnusableSecrets unusable = UnusableSecrets.find(writes.secrets(), snapshot.file(), content);
         if (unusable.isEmpty()) return CompletableFuture.completedFuture(null);

@@ -167,14 +167,18 @@ final class RolloutRules {
         return readReplaced(snapshot).thenApply(old -> {
             // A new or deleted overlay changes only the values that differ from the default.
             NavigableSet<String> changed = compare(file, old, content, old.isEmpty() || content.isEmpty());
-            ServedFormat.find(snapshot, "")
-                    .ifPresent(served -> changed.addAll(compare(
-                            file,
-                            old.map(each -> parse(file, served, each.bytes())),
-                            content.map(each -> parse(file, served, each.bytes())),
-                            false)));
+            Optional<Format> before = ServedFormat.findStored(snapshot)
+                    .filter(each -> snapshot.settings().format().isEmpty());
+            Optional<Format> after = ServedFormat.find(snapshot);
+            if (after.isPresent()
+                    || before.filter(each -> each != snapshot.format()).isPresent())
+                changed.addAll(compare(file, reparse(file, old, before), reparse(file, content, after), false));
             return byMostCareful(active, changed);
         });
+    }
+
+    private static Optional<Document> reparse(Coordinate file, Optional<Document> content, Optional<Format> format) {
+        return format.isEmpty() ? content : content.map(each -> parse(file, format.get(), each.bytes()));
     }
 
     /** Reads the current release, or for a new file that of the file which it hides. */

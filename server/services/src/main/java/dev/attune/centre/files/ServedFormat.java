@@ -2,6 +2,7 @@ package dev.attune.centre.files;
 
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.AttuneException;
@@ -22,30 +23,59 @@ import org.jspecify.annotations.Nullable;
 final class ServedFormat {
     private ServedFormat() {}
 
-    /**
-     * Returns the format, unless Attune already uses it or the file is declared to have no keys.
-     *
-     * @param type the type that a request names; empty for the stored one, over which a declared format takes precedence
-     */
-    static Optional<Format> find(FileSnapshot snapshot, String type) {
+    /** Returns the format, unless Attune already uses it. A declared format takes precedence over the stored type. */
+    static Optional<Format> find(FileSnapshot snapshot) {
         boolean declared = !snapshot.settings().format().isEmpty();
-        if (declared && (type.isEmpty() || !snapshot.format().hasKeys())) return Optional.empty();
-        String served = type.isEmpty() ? snapshot.settings().servedType() : type;
+        if (declared && !snapshot.format().hasKeys()) return Optional.empty();
+        return parseType(snapshot, snapshot.requestedType())
+                .or(() -> declared ? Optional.empty() : findStored(snapshot))
+                .filter(each -> each != snapshot.format());
+    }
+
+    /** Returns the format in which Nacos clients parse the current release, if they get a type with it. */
+    static Optional<Format> findStored(FileSnapshot snapshot) {
+        return parseType(snapshot, snapshot.settings().servedType());
+    }
+
+    private static Optional<Format> parseType(FileSnapshot snapshot, @Nullable String type) {
         return Stream.of(Format.values())
-                .filter(each -> each.word().equals(served) && each.hasKeys() && each != snapshot.format())
-                .filter(each -> each.isAllowedFor(snapshot.file().file()))
+                .filter(each -> each.word().equals(type)
+                        && each.hasKeys()
+                        && each.isAllowedFor(snapshot.file().file()))
                 .findFirst();
     }
 
-    /** Returns the format that a release of this content declares; null to keep the setting. A declared format follows a new type. */
-    static @Nullable Format choose(FileSnapshot snapshot, Edit edit, Bytes content) {
-        String type = edit.servedType();
-        if (type == null) return edit.format();
-        return find(snapshot, type)
-                .filter(served -> !snapshot.settings().schema().isEmpty()
-                        || !snapshot.settings().format().isEmpty()
-                        || hasSecretValues(TextFile.shown(content)))
-                .orElse(null);
+    /** Returns the snapshot with the format that a Nacos publication declares. Without a schema, a declared format follows a new type. */
+    static FileSnapshot adopt(FileSnapshot snapshot, Bytes content) {
+        Format served = find(snapshot).orElse(null);
+        if (served == null || snapshot.requestedType() == null) return snapshot;
+        boolean hasSchema = !snapshot.settings().schema().isEmpty();
+        boolean adopts = snapshot.settings().format().isEmpty()
+                ? hasSchema || hasSecretValues(TextFile.shown(content))
+                : !hasSchema;
+        return adopts ? snapshot.withFormat(served) : snapshot;
+    }
+
+    /** Returns the document. Without a suffix or a type, nothing says whether a backslash in a secret is an escape. */
+    static Document requireKnownEscapes(FileSnapshot snapshot, Bytes given, Document document) {
+        boolean assumed = snapshot.format() == Format.PROPERTIES
+                && !snapshot.file().file().contains(".")
+                && snapshot.settings().format().isEmpty()
+                && parseType(snapshot, snapshot.requestedType())
+                        .or(() -> findStored(snapshot))
+                        .isEmpty();
+        if (assumed
+                && !document.suppliedSecrets().isEmpty()
+                && hasSecretValues(document.text())
+                && countBackslashes(TextFile.shown(given)) > countBackslashes(document.text()))
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "A secret has a backslash, whose meaning depends on the format (expected: a type such as properties or json, or a dataId with a suffix)");
+        return document;
+    }
+
+    private static long countBackslashes(String text) {
+        return text.chars().filter(each -> each == '\\').count();
     }
 
     private static boolean hasSecretValues(String text) {
@@ -66,16 +96,24 @@ final class ServedFormat {
                             + (inferred == Format.PROPERTIES ? "each value with a secret in quotes)" : "name=value)"));
     }
 
-    /** Returns the content. Fails with {@code FAILED_PRECONDITION} if new secrets were parsed in another format, which can alter or cut them. */
-    static Document requireDeclared(FileSnapshot snapshot, String type, Document content) {
-        if (content.suppliedSecrets().isEmpty() || !hasSecretValues(content.text())) return content;
-        find(snapshot, type).map(Format::word).ifPresent(served -> {
+    /** Fails with {@code FAILED_PRECONDITION} if secrets, a schema or an edit were processed in another format than the served one. */
+    static void requireDeclared(FileSnapshot snapshot, Document content) {
+        Format served = find(snapshot).orElse(null);
+        if (served == null) return;
+        boolean hasNewSecrets = !content.suppliedSecrets().isEmpty() && hasSecretValues(content.text());
+        if (hasNewSecrets
+                || !snapshot.settings().schema().isEmpty()
+                || (snapshot.requestedType() == null && !isValid(content, served)))
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "Nacos clients parse " + snapshot.file() + " as " + served + ", but its format is "
-                            + snapshot.format().word() + ", so its secrets could be misread (expected: attune settings"
-                            + " file FILE --format " + served + " first)");
-        });
-        return content;
+                    "Nacos clients parse " + snapshot.file() + " as " + served.word() + ", but its format is "
+                            + snapshot.format().word()
+                            + ", so its keys could be misread (expected: attune settings file FILE --format "
+                            + served.word() + " first)");
+    }
+
+    private static boolean isValid(Document content, Format format) {
+        return SecretSyntax.isEncryptedFile(content.text())
+                || Documents.findKeys(content.file(), format, content.bytes()).isPresent();
     }
 }

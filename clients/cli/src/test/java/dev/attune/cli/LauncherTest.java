@@ -151,13 +151,15 @@ final class LauncherTest {
     @Test
     void usr2_isForwardedToTheJvmOnlyOnLinux() throws Exception {
         // The launcher installs its traps after it has started the JVM. WINCH is harmless until then.
+        // Bash drops one of two signals that are pending together, so each is delivered before the next is sent.
         writeScript(
                 folder.resolve("jdk/bin/java"),
                 """
                 trap 'ready=1' WINCH
                 trap 'echo forwarded' USR2
-                await() { ready=; until [ -n "$ready" ]; do kill -WINCH $PPID; sleep 0.1; done; }
-                await; await; kill -USR2 $PPID; await; await""");
+                send() { kill -$1 $PPID; while grep -q '^ShdPnd:.*[1-9a-f]' /proc/$PPID/status; do sleep 0.1; done; sleep 0.2; }
+                await() { ready=; until [ -n "$ready" ]; do send WINCH; done; }
+                await; await; send USR2; await; await""");
         for (String system : List.of("linux-gnu", "darwin23"))
             assertThat(launcher(folder, "exec")
                             .environment(Map.of("JAVA_HOME", folder + "/jdk", "ATTUNE_NO_CDS", "1", "OSTYPE", system))

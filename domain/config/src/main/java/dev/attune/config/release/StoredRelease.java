@@ -3,17 +3,23 @@ package dev.attune.config.release;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.resolve.References;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.text.TextFile;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +65,14 @@ public record StoredRelease(
     /** Returns the keys; none if the content has none or is not valid under the present rules. */
     public Map<String, String> keys(String file) {
         return Documents.findKeys(file, formatOf(file), release.text()).orElse(Map.of());
+    }
+
+    /** Returns the IDs of the encryption keys that the content and its references need. */
+    public Set<String> findEncryptionKeyIds() {
+        return Stream.concat(Stream.of(TextFile.shown(release.text())), bindings.values().stream())
+                .flatMap(each -> SecretSyntax.ENCRYPTED.matcher(each).results())
+                .map(secret -> secret.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The pieces of these values that are fixed, and what stands for them as it would be written. */

@@ -169,19 +169,41 @@ final class SecretsTest {
     }
 
     @Test
+    void rollbackThatNeedsARemovedKey_isRefused() throws Exception {
+        start("k1 " + key(1));
+        String referrer = FILE.replace("app.yaml", "other.yaml");
+        admin("PUT", FILE, TEXT);
+        assertThat(admin("PUT", referrer, "a: ${orders/app.yaml#db.password}").statusCode())
+                .isEqualTo(201);
+        admin("PUT", referrer, "a: 1");
+        admin("PUT", FILE, admin("GET", FILE, "").body() + "a: 1");
+        node.close();
+        start("k2 " + key(2));
+
+        // The current release needs the same key, so this rollback makes nothing worse.
+        assertThat(admin("POST", FILE + "/rollback?to=1", "").statusCode()).isEqualTo(201);
+        admin("PUT", FILE, "a: 1");
+        for (String file : java.util.List.of(FILE, referrer)) {
+            assertThat(admin("POST", file + "/rollback?to=1", "").body()).contains("no key k1");
+            assertThat(admin("GET", file, "").body()).isEqualTo("a: 1");
+        }
+    }
+
+    @Test
     void updateThatCannotBeDecrypted_endsOnlyTheSubscriptionsThatNeedThePlaintext() throws Exception {
         start("k1 " + key(1));
-        admin("PUT", FILE, TEXT);
+        admin("PUT", FILE.replace("app.yaml", "db.yaml"), TEXT);
         admin("PUT", FILE, "a: 1\n");
         node.close();
         start("");
-        String path = EFFECTIVE.replace("effective", "subscribe");
+        String path = EFFECTIVE.replace("effective", "subscribe?files=app.yaml");
 
         try (Scanner permitted = new Scanner(node.stream(path, node.administrator()), StandardCharsets.UTF_8);
                 Scanner reader = new Scanner(node.stream(path, node.token("reader")), StandardCharsets.UTF_8)) {
             for (Scanner each : java.util.List.of(permitted, reader))
                 assertThat(each.findWithinHorizon("sha256", 0)).isNotNull();
-            admin("POST", FILE + "/rollback?to=1", "");
+            assertThat(admin("PUT", FILE, "a: ${orders/db.yaml#db.password}").statusCode())
+                    .isEqualTo(201);
 
             assertThat(permitted.findWithinHorizon("no key k1|••••••", 0)).isEqualTo("no key k1");
             assertThat(reader.findWithinHorizon("no key k1|••••••", 0)).isEqualTo("••••••");

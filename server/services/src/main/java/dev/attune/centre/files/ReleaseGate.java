@@ -23,6 +23,7 @@ import dev.attune.model.kv.Compare;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,8 @@ final class ReleaseGate {
         return requireAllowed(snapshot, content, draft, clearance)
                 .thenCompose(allowed -> writes.catalog().requireKnownNames(snapshot))
                 .thenCompose(allowed -> ContentFeatures.require(writes.keyspaceClient(), snapshot.file(), content))
+                .thenRun(() -> ServedFormat.requireDeclared(snapshot, content))
+                .thenRun(() -> ServedFormat.requireUnambiguous(snapshot.file(), content))
                 .thenCompose(allowed -> requireUsableSecrets(snapshot, content))
                 .thenCompose(usable -> writes.validateAndBind(snapshot, content, pending))
                 .thenCompose(bound -> noteFormatChange(snapshot, content.format(), content.bytes(), bound));
@@ -123,11 +126,12 @@ final class ReleaseGate {
         long number = stored.release().number();
         return wasCurrent(snapshot, stored, clearance).thenCompose(current -> {
             if (current)
-                return noteFormatChange(
-                        snapshot,
-                        stored.formatOf(snapshot.file().file()),
-                        stored.release().text(),
-                        new TxnAttachments(snapshot.unchanged(), List.of()));
+                return requireEncryptionKeys(snapshot, stored)
+                        .thenCompose(present -> noteFormatChange(
+                                snapshot,
+                                stored.formatOf(snapshot.file().file()),
+                                stored.release().text(),
+                                new TxnAttachments(snapshot.unchanged(), List.of())));
             Document content = stored.parse(snapshot.file().file());
             return admitContent(snapshot, content, PendingFiles.NONE, draft, clearance)
                     .exceptionally(failure -> {
@@ -136,6 +140,17 @@ final class ReleaseGate {
                                 failure);
                     });
         });
+    }
+
+    /** A missing key that the current release needs as well does not prevent a rollback. */
+    private CompletableFuture<Void> requireEncryptionKeys(FileSnapshot snapshot, StoredRelease stored) {
+        Set<String> needed = stored.findEncryptionKeyIds();
+        Pointer pointer = snapshot.pointer().orElseThrow();
+        CompletableFuture<Set<String>> inUse = needed.isEmpty() || pointer.isDeleted()
+                ? CompletableFuture.completedFuture(Set.of())
+                : writes.readRelease(snapshot, pointer.stable()).thenApply(StoredRelease::findEncryptionKeyIds);
+        return inUse.thenAccept(
+                ids -> needed.stream().filter(id -> !ids.contains(id)).forEach(writes.secrets()::requireKey));
     }
 
     /** The rollback of a change returns to the parents of the current releases, which spares a search of all rollouts for each file. */
@@ -278,8 +293,7 @@ final class ReleaseGate {
     }
 
     private CompletableFuture<Void> requireUsableSecrets(FileSnapshot snapshot, Document content) {
-        ServedFormat.requireDeclared(snapshot, content);
-        ServedFormat.requireUnambiguous(snapshot.file(), content);
+
         UnusableSecrets unusable = UnusableSecrets.find(writes.secrets(), snapshot.file(), content);
         if (unusable.isEmpty()) return CompletableFuture.completedFuture(null);
         return writes.readCurrentContent(snapshot).thenAccept(unusable::requireAllIn);

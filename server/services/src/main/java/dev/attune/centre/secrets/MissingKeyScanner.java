@@ -2,7 +2,6 @@ package dev.attune.centre.secrets;
 
 import dev.attune.centre.keyspace.KeyspaceClient;
 import dev.attune.centre.keyspace.ReadLevel;
-import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
@@ -11,7 +10,6 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.text.TextFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,11 +65,9 @@ public final class MissingKeyScanner {
             for (long number : read(each.key())
                     .map(pointer -> Pointer.decode(pointer).served())
                     .orElse(Set.of()))
-                read(FileKeys.release(file, number)).ifPresent(stored -> SecretSyntax.ENCRYPTED
-                        .matcher(TextFile.shown(
-                                StoredRelease.decode(stored).release().text()))
-                        .results()
-                        .forEach(secret -> needed.add(secret.group(1))));
+                read(FileKeys.release(file, number))
+                        .ifPresent(stored ->
+                                needed.addAll(StoredRelease.decode(stored).findEncryptionKeyIds()));
             next = FileKeys.behindPointer(file);
         }
         return next;

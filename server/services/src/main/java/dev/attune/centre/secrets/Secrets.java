@@ -195,6 +195,11 @@ public final class Secrets {
         });
     }
 
+    /** Fails with {@code FAILED_PRECONDITION} when this node lacks the encryption key with this ID. */
+    public void requireKey(String id) {
+        keys.require(id);
+    }
+
     /** Returns whether the applications that read this file can get the plaintext of a match. */
     boolean isUsableIn(Coordinate file, MatchResult encrypted) {
         return belongsTo(file, encrypted)

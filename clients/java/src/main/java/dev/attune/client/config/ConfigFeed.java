@@ -7,7 +7,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
-import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
@@ -261,7 +260,7 @@ final class ConfigFeed extends Stream {
         failure = null;
         ConfigUpdate update = ConfigCodec.readUpdate(new Decoder(config.encoded()));
         int bytes = config.encoded().size();
-        ConfigSnapshot next = isWhole(update) ? accept(update) : null;
+        ConfigSnapshot next = accept(update);
         if (next == null) {
             session.credit(this, bytes);
             return;
@@ -284,24 +283,19 @@ final class ConfigFeed extends Stream {
         if (role == SubscriptionRole.SUPERVISOR) answered.countDown();
     }
 
-    private static boolean isWhole(ConfigUpdate update) {
-        for (FileContent file : update.files())
-            if (!SnapshotStore.sha256(file.text()).equals(file.sha256())) {
-                LOG.log(System.Logger.Level.ERROR, "update refused: " + file.file() + " does not match its hash");
-                return false;
-            }
-        return true;
-    }
-
     private void directed(ServerFrame.Directed frame) {
         ConfigSnapshot trial = null;
         int bytes = frame.encoded().size();
         if (frame.directive().kind() == Directive.Kind.PREPARE) {
             ConfigUpdate update = ConfigCodec.readUpdate(new Decoder(frame.encoded()));
+            Optional<String> damage = UpdateValidator.findDamage(update);
+            if (damage.isPresent()) {
+                LOG.log(System.Logger.Level.ERROR, "update refused: " + damage.get());
+                session.credit(this, bytes);
+                return;
+            }
             // Laid over what was offered when it came: what is offered later may stand on something else.
-            if (isWhole(update)) trial = offered.after(update, host.clock().millis());
-            if (trial == null) session.credit(this, bytes);
-            if (trial == null) return;
+            trial = offered.after(update, host.clock().millis());
         }
         ConfigSnapshot wouldCome = trial;
         decisions.execute(() -> {
@@ -400,41 +394,23 @@ final class ConfigFeed extends Stream {
      */
     private record Told(ConfigChange change, boolean back, long generation) {}
 
+    /** Returns the snapshot after an update, or null if the update is refused. The server is told of a refusal as of a veto. */
     private synchronized @Nullable ConfigSnapshot accept(ConfigUpdate update) {
-        String cluster = String.valueOf(session.clusterId());
-        String refusal = refusal(update, cluster);
-        if (refusal != null) {
-            if (!alarmed) LOG.log(System.Logger.Level.ERROR, "update refused: " + refusal);
-            alarmed = true;
+        String refusal = UpdateValidator.findDamage(update)
+                .or(() ->
+                        UpdateValidator.findConflict(update, clusterId(), offered.source(), isRestored() ? null : pin))
+                .map(reason -> "update refused: " + reason)
+                .orElse("");
+        if (!refusal.isEmpty() && !alarmed) LOG.log(System.Logger.Level.ERROR, refusal);
+        alarmed = !refusal.isEmpty();
+        rollouts.recordRefusal(refusal, offered.source() != ConfigSource.CENTRE);
+        if (alarmed) {
+            reporter.recordRefusal(update, refusal);
             return null;
         }
-        alarmed = false;
         ConfigSnapshot next = offered.after(update, host.clock().millis());
         offered = next;
         return next;
-    }
-
-    private @Nullable String refusal(ConfigUpdate update, String cluster) {
-        ConfigSnapshot now = offered;
-        SnapshotStore.Saved known = pin;
-        if (!update.complete() && now.source() != ConfigSource.CENTRE) return "not complete, and nothing to build on";
-        if (known == null || isRestored()) return null;
-        if (!known.clusterId().equals(cluster)) {
-            // A process never mixes two clusters; one that has read nothing yet follows whom it was pointed at.
-            if (now.source() != ConfigSource.NONE)
-                return "cluster " + cluster + " (expected: " + known.clusterId()
-                        + "); to follow the new cluster, remove this application's local snapshots and start it again";
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the local snapshot is of cluster " + known.clusterId() + ", now following " + cluster);
-            return null;
-        }
-        if (update.revision() < known.state().revision())
-            return "revision " + update.revision() + " is behind "
-                    + known.state().revision()
-                    + ": the server was restored from an older copy; to follow it, stop this process and remove its"
-                    + " local snapshots";
-        return null;
     }
 
     private void keep(SnapshotStore.@Nullable Saved saved) {

@@ -1,5 +1,6 @@
 package dev.attune.client.config;
 
+import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
@@ -91,6 +92,15 @@ final class Reporter {
         }
         markDue();
         return releases;
+    }
+
+    /** Records that an update was refused before the application saw it. */
+    synchronized void recordRefusal(ConfigUpdate update, String reason) {
+        for (FileContent file : update.files()) {
+            table.recordVeto(file.file());
+            states.put(file.file(), new ClientFrame.FileState(file.file(), file.release(), false, reason));
+        }
+        markDue();
     }
 
     /** A deletion has no release number, so its failure is reported under the release that was to be deleted. */

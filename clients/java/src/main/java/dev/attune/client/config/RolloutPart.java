@@ -66,6 +66,11 @@ final class RolloutPart {
         core.vetoed(reason);
     }
 
+    /** See {@link Participation#recordRefusal}. */
+    synchronized void recordRefusal(String reason, boolean lasting) {
+        core.recordRefusal(reason, lasting);
+    }
+
     synchronized void applied(String failure, String notInEffect) {
         core.applied(failure, notInEffect);
     }

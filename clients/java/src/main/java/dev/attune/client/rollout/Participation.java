@@ -24,6 +24,8 @@ public final class Participation<S> {
 
     private final BiPredicate<S, S> same;
     private final TreeMap<Long, Talk<S>> talks = new TreeMap<>();
+    private String refusal = "";
+    private boolean refusesAll;
     private String vetoed = "";
     private String failed = "";
     private String notInEffect = "";
@@ -98,6 +100,7 @@ public final class Participation<S> {
 
     private List<Act<S>> prepare(Talk<S> talk, Directive directive, @Nullable S trial) {
         if (trial == null) return List.of();
+        if (refusesAll) return say(directive, Answer.Kind.REJECTED, refusal);
         S accepted = talk.accepted;
         if (accepted != null && same.test(accepted, trial)) return say(directive, Answer.Kind.ACCEPTED, "");
         return List.of(new Act.Ask<>(directive, trial));
@@ -134,6 +137,7 @@ public final class Participation<S> {
         List<Act<S>> acts = new ArrayList<>();
         forget(talk, directive.rollout(), acts);
         if (!failed.isEmpty()) acts.addAll(say(directive, Answer.Kind.FAILED, failed));
+        else if (!refusal.isEmpty()) acts.addAll(say(directive, Answer.Kind.REJECTED, refusal));
         else if (!vetoed.isEmpty()) acts.addAll(say(directive, Answer.Kind.REJECTED, vetoed));
         else acts.addAll(say(directive, Answer.Kind.APPLIED, notInEffect));
         return acts;
@@ -194,6 +198,17 @@ public final class Participation<S> {
             S accepted = talk.accepted;
             if (accepted != null && same.test(accepted, next) && !same.test(before, next)) talk.former = before;
         }
+    }
+
+    /**
+     * Records whether the latest update was refused before the application saw it.
+     *
+     * @param reason empty if the update was accepted
+     * @param lasting whether later updates will be refused as well
+     */
+    public void recordRefusal(String reason, boolean lasting) {
+        refusal = reason;
+        refusesAll = lasting && !reason.isEmpty();
     }
 
     /** Records that the latest state was rejected. */

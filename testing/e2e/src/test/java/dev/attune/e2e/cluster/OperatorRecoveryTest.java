@@ -8,6 +8,7 @@ import dev.attune.cli.output.Terminal;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.consensus.MemberId;
+import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.ports.Ports;
 import dev.attune.server.node.AttuneNode;
@@ -186,6 +187,59 @@ final class OperatorRecoveryTest {
                 await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(config.get("v")).contains("backup"));
             }
+        }
+    }
+
+    @Test
+    void removedKeyThatOnlyAReferenceNeeds_isReported() throws Exception {
+        AttuneNode node = start("data");
+        try (node) {
+            assertThat(attune("put " + FILE + " --text v={secret}x")).startsWith("0 ");
+            assertThat(attune("put prod/orders/b.properties --text w=${orders/application.properties#v}"))
+                    .startsWith("0 ");
+            assertThat(attune("put " + FILE + " --text v=1")).startsWith("0 ");
+
+            Files.writeString(directory.resolve("data/secret-keys"), "k2 " + "A".repeat(43) + "=");
+
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(attune("cluster doctor")).contains("cannot decrypt"));
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void applicationThatRefusesAnOldCopyOfTheServer_rejectsRollouts() throws Exception {
+        InstanceSpec instance = InstanceSpec.of("i1", "prod", "orders");
+        Path cache = directory.resolve("cache");
+        AttuneNode first = start("data");
+        try (first) {
+            assertThat(attune("put " + FILE + " --text v=old")).startsWith("0 ");
+        }
+        ProcessLauncher.of("cp", "-a", directory + "/data", directory + "/copy").runOrFail();
+        AttuneClient.Builder clients = AttuneClient.builder()
+                .endpoints("127.0.0.1:" + port)
+                .token(token)
+                .snapshotDirectory(cache);
+        AttuneNode second = start("data");
+        try (second;
+                AttuneClient client = clients.build()) {
+            for (int i = 1; i <= 30; i++) attune("put " + FILE + " --text v=" + i);
+            client.config(instance);
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(cache).isDirectoryContaining("glob:**.snapshot"));
+        }
+
+        AttuneNode copy = start("copy");
+        try (copy;
+                AttuneClient client = clients.build()) {
+            Config config = client.config(instance);
+
+            assertThat(attune("release prod --set orders/application.properties:v=new --strategy atomic --wait"))
+                    .doesNotStartWith("0 ")
+                    .contains("is behind");
+            assertThat(attune("put " + FILE + " --text v=direct")).contains("1 of 1 instances rejected");
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("instances prod/orders -o json"))
+                    .contains("is behind"));
+            assertThat(config.get("v")).contains("30");
         }
     }
 

@@ -8,7 +8,6 @@ import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.KeyCounter;
 import dev.attune.config.format.ParseMeter;
-import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.TextPosition;
 import dev.attune.model.AttuneException;
@@ -16,8 +15,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.text.TextFile;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -182,8 +180,8 @@ public final class SecretMarks {
         if (SecretSyntax.isEncryptedFile(old)) return markWholeFile(content, false);
         String text = Documents.decode(content);
         if (text.startsWith(MARK) || SecretSyntax.isEncryptedFile(text)) return content;
-        Map<String, String> secretKeys = listSecretKeys(file, format, current);
-        if (secretKeys.isEmpty()) {
+        Optional<Document> replaced = parseIfKeysHaveSecrets(file, format, current);
+        if (replaced.isEmpty()) {
             if (isSecret(text)) return content;
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
@@ -191,13 +189,8 @@ public final class SecretMarks {
                             + " before each secret; attune put replaces the file as it is)");
         }
 
-        return KeyEdits.mapped(parseWithUnmarkedSecrets(file, format, content), (key, value) -> {
-            String prefix = secretKeys.get(key);
-            if (prefix == null || isSecret(value)) return value;
-            // An encrypted placeholder would not be resolved.
-            int start = prefix.contains("${") && value.startsWith(prefix) ? prefix.length() : 0;
-            return value.substring(0, start) + MARK + value.substring(start);
-        });
+        Document replacement = parseWithUnmarkedSecrets(file, format, content);
+        return KeyEdits.mapped(replacement, new SecretPositions(replaced.get(), replacement)::mark);
     }
 
     /** A parser's message may quote any of the secrets. */
@@ -212,18 +205,12 @@ public final class SecretMarks {
         }
     }
 
-    /** Returns the plaintext before each key's secret. Empty if the content has no keys in this format. */
-    private static Map<String, String> listSecretKeys(String file, Format format, Bytes content) {
-        Map<String, String> keys = new TreeMap<>();
+    private static Optional<Document> parseIfKeysHaveSecrets(String file, Format format, Bytes content) {
         try {
-            for (Part part : Document.stored(file, format, content).documents())
-                part.keys().forEach((key, value) -> {
-                    if (isSecret(value))
-                        keys.put(key, value.substring(0, Math.max(0, value.indexOf(SecretSyntax.ENCRYPTED_START))));
-                });
-            return keys;
+            return Optional.of(Document.stored(file, format, content))
+                    .filter(each -> each.values().stream().anyMatch(SecretMarks::isSecret));
         } catch (InvalidDocumentException otherFormat) {
-            return Map.of();
+            return Optional.empty();
         }
     }
 

@@ -135,7 +135,7 @@ final class NacosReleaseGateTest {
     @Test
     void secretThatMovesOrComesFromABeta_needsItsMark() throws Exception {
         publish("list.yaml", "", "u: [{n: a}, {n: b, pw: '{secret}hunter2'}]");
-        assertThat(publish("list.yaml", "", "u: [{n: b, pw: hunter2}]"))
+        assertThat(publish("list.yaml", "", "u: [{n: b, renamed: hunter2}]"))
                 .contains("repeats a secret")
                 .doesNotContain("hunter2");
         assertThat(publish("list.yaml", "", "u: *hunter2")).startsWith("400").doesNotContain("hunter2");
@@ -145,6 +145,12 @@ final class NacosReleaseGateTest {
                 .isEqualTo(OK);
         for (String dataId : List.of("list.yaml", "list.yaml&betaIps=10.0.0.1"))
             assertThat(publish(dataId, "", "pw: hunter3")).contains("repeats a secret");
+    }
+
+    @Test
+    void escapedSecretInsideALongerValue_needsItsMark() throws Exception {
+        publish("db.yaml", "", "pw: '{secret}hunter''2'");
+        assertThat(publish("db.yaml", "", "url: 'db?p=hunter''2'")).contains("repeats a secret");
     }
 
     @Test

@@ -7,9 +7,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Finds released secrets that a new content repeats in plaintext, for example in a moved list element or in a comment. */
 public final class ExposedSecrets {
@@ -30,18 +28,25 @@ public final class ExposedSecrets {
         String before = Secrets.mask(old);
         String after = Secrets.mask(content.text());
         if (plaintexts.isEmpty() || before.equals(after)) return;
-        if (plaintexts.stream().mapToLong(String::length).sum() * (before.length() + after.length()) > COMPARISONS_MAX)
+        // In the text, a value may have escapes.
+        List<String> values =
+                content.values().stream().distinct().map(Secrets::mask).toList();
+        if (sumLengths(plaintexts) * (before.length() + Math.max(after.length(), sumLengths(values))) > COMPARISONS_MAX)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
                     "The file is too large to check that its secrets stay encrypted (limit: " + COMPARISONS_MAX
                             + " for their length × the length of the old and new content; expected: attune put)");
-        // In the text, a value may have escapes.
-        Set<String> values = new HashSet<>(content.values());
+
         for (String each : plaintexts)
-            if (!before.contains(each) && (after.contains(each) || values.contains(each)))
+            if (!before.contains(each)
+                    && (after.contains(each) || values.stream().anyMatch(value -> value.contains(each))))
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
                         "The content repeats a secret of " + file + " in plaintext (expected: " + SecretSyntax.MARK
                                 + " before each secret, and none in a comment)");
+    }
+
+    private static long sumLengths(List<String> texts) {
+        return texts.stream().mapToLong(String::length).sum();
     }
 }

@@ -31,6 +31,16 @@ final class CommandInputTest extends SharedNodeFixture {
     }
 
     @Test
+    void import_keepsTheSecretsOfAFileWithADeclaredFormat() throws Exception {
+        node.ok("{\"pw\":\"{secret}old\"}", "put", "declared/app/db", "--format", "json");
+        write("declared/db", "{\"n\":1,\"pw\":\"hunter2\"}");
+
+        ok("import declared/app declared");
+
+        assertThat(ok("get declared/app/db")).contains("{sealed:").doesNotContain("hunter2");
+    }
+
+    @Test
     void import_readsCommentsAsAShellDoes_andNamesWhatItDrops() throws Exception {
         put("said/app/a.properties", "old=1");
         write("local/a.env", "C=#fff\nN=5\t# each\n");

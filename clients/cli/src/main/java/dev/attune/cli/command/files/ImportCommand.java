@@ -16,6 +16,7 @@ import dev.attune.cli.source.KeyValueTarget;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -153,13 +154,16 @@ public final class ImportCommand implements Callable<Integer> {
             if (e.code() == ErrorCode.NOT_FOUND) return text;
             throw e;
         }
-        warnOfRemovedKeys(file, current, Bytes.wrap(text));
-        return SecretMarks.replaceKeepingSecrets(file.file(), current, Bytes.wrap(text))
+        String declared = SecretSyntax.mayHaveEncrypted(current)
+                ? api.describe(file, null).format()
+                : null;
+        Format type = declared == null ? Format.of(file.file()) : Format.parse(declared);
+        warnOfRemovedKeys(file, type, current, Bytes.wrap(text));
+        return SecretMarks.replaceKeepingSecrets(file.file(), type, current, Bytes.wrap(text))
                 .toArray();
     }
 
-    private void warnOfRemovedKeys(Coordinate file, Bytes current, Bytes imported) {
-        Format type = Format.of(file.file());
+    private void warnOfRemovedKeys(Coordinate file, Format type, Bytes current, Bytes imported) {
         Documents.findKeys(file.file(), type, imported).ifPresent(keys -> {
             List<String> removed = Documents.findKeys(file.file(), type, current).orElse(Map.of()).keySet().stream()
                     .filter(key -> !keys.containsKey(key))

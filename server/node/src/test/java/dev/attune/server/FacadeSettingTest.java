@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.consensus.MemberId;
 import dev.attune.harness.rest.RestClient;
+import dev.attune.ports.Ports;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.options.NodeOptions;
@@ -50,8 +51,10 @@ final class FacadeSettingTest {
             first.ready().get(60, TimeUnit.SECONDS);
             token = first.tokenFile();
         }
-        try (AttuneNode node =
-                start("n1", "greeting=127.0.0.1:0", "greeting=127.0.0.1:0,word=moin,anonymous=" + token)) {
+        try (AttuneNode node = start(
+                "n1",
+                "greeting=127.0.0.1:" + Ports.freeWith(1),
+                "greeting=127.0.0.1:" + Ports.freeWith(1) + ",word=moin,anonymous=" + token)) {
             node.ready().get(60, TimeUnit.SECONDS);
             int closed = node.facadePorts().get(0);
             int open = node.facadePorts().get(1);

@@ -75,7 +75,8 @@ public record EnvironmentSettings(
         freeze(nowMillis).ifPresent(now -> {
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "releases are frozen until " + Instant.ofEpochMilli(now.toMillis) + ": " + now.reason
+                    "releases are frozen until " + Instant.ofEpochMilli(now.toMillis) + ": "
+                            + ("".equals(now.reason) ? "no reason given" : now.reason)
                             + " (expected: wait; only rolling back is possible now)");
         });
     }

@@ -148,7 +148,7 @@ public final class SettingsService {
                                 settings.formatOf(file) != Format.of(file), ClusterFeature.DECLARED_FORMATS))
                 .thenCompose(supported -> admitted)
                 .thenCompose(compares ->
-                        put(caller, compares, Operation.Put.of(key, settings.encode()), "file.settings", target));
+                        put(caller, compares, Operation.Put.of(key, settings.encode()), "file.settings", target, ""));
     }
 
     public CompletableFuture<EnvironmentSettings> environment(Principal caller, String environment) {
@@ -166,7 +166,9 @@ public final class SettingsService {
                 List.of(),
                 Operation.Put.of(EnvironmentSettings.key(environment), settings.encode()),
                 "environment.settings",
-                environment);
+                environment,
+                "approvals=" + settings.approvals() + " freezes="
+                        + settings.freezes().size());
     }
 
     /** Completes with the compares that hold while the gate's decision does. */
@@ -228,8 +230,8 @@ public final class SettingsService {
     }
 
     private CompletableFuture<Long> put(
-            Principal caller, List<Compare> compares, Operation put, String action, String target) {
-        List<Operation> both = List.of(put, audit.record(caller.name(), action, target, ""));
+            Principal caller, List<Compare> compares, Operation put, String action, String target, String detail) {
+        List<Operation> both = List.of(put, audit.record(caller.name(), action, target, detail));
         return reads.run(new Operation.Txn(compares, both, List.of())).thenApply(done -> {
             if (done.succeeded()) return done.revision();
             throw new AttuneException(ErrorCode.CONFLICT, "The settings were modified concurrently. Try again.");

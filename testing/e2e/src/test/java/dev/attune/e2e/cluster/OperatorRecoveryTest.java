@@ -191,6 +191,18 @@ final class OperatorRecoveryTest {
     }
 
     @Test
+    void suspendedApprovals_appearInTheAuditLog() throws Exception {
+        AttuneNode node = start("data");
+        try (node) {
+            for (int approvals : new int[] {2, 0})
+                assertThat(attune("settings env prod --approvals " + approvals)).startsWith("0 ");
+
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(attune("audit list")).contains("approvals=2", "approvals=0"));
+        }
+    }
+
+    @Test
     void removedKeyThatOnlyAReferenceNeeds_isReported() throws Exception {
         AttuneNode node = start("data");
         try (node) {

@@ -190,6 +190,18 @@ final class SecretsTest {
     }
 
     @Test
+    void canaryWhoseReferenceNeedsARemovedKey_isNotPromoted() throws Exception {
+        start("k1 " + key(1));
+        admin("PUT", FILE.replace("app.yaml", "db.yaml"), TEXT);
+        admin("PUT", FILE, "a: 1");
+        admin("PUT", FILE + "/gray/g", "{\"text\": \"a: ${orders/db.yaml#db.password}\", \"percent\": 1}");
+        node.close();
+        start("k2 " + key(2));
+
+        assertThat(admin("POST", FILE + "/gray/g/promote", "").body()).contains("no key k1");
+    }
+
+    @Test
     void updateThatCannotBeDecrypted_endsOnlyTheSubscriptionsThatNeedThePlaintext() throws Exception {
         start("k1 " + key(1));
         admin("PUT", FILE.replace("app.yaml", "db.yaml"), TEXT);

@@ -79,8 +79,7 @@ final class GrayWrites {
             Operation record = writes.auditRecord(snapshot, draft, "gray.promote", rule);
             return writes.readRelease(
                             snapshot, FilePlanner.rule(file, pointer, rule).release())
-                    .thenCompose(stored -> gate.admitContent(
-                                    snapshot, stored.parse(file.file()), PendingFiles.NONE, draft, Clearance.NONE)
+                    .thenCompose(stored -> gate.admitAsNewContent(snapshot, stored, draft, Clearance.NONE)
                             .thenApply(admitted -> planner.promote(
                                     file, pointer, rule, stored.release(), force, admitted.with(record), draft)));
         });

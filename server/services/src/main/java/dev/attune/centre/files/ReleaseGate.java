@@ -132,14 +132,17 @@ final class ReleaseGate {
                                 stored.formatOf(snapshot.file().file()),
                                 stored.release().text(),
                                 new TxnAttachments(snapshot.unchanged(), List.of())));
-            Document content = stored.parse(snapshot.file().file());
-            return admitContent(snapshot, content, PendingFiles.NONE, draft, clearance)
-                    .exceptionally(failure -> {
-                        throw explain(
-                                "Release " + number + " was never current, so it is checked as a new release: ",
-                                failure);
-                    });
+            return admitAsNewContent(snapshot, stored, draft, clearance).exceptionally(failure -> {
+                throw explain("Release " + number + " was never current, so it is checked as a new release: ", failure);
+            });
         });
+    }
+
+    /** Admits a stored release for more instances than it had. It keeps the values of its references, so their keys are checked too. */
+    CompletableFuture<TxnAttachments> admitAsNewContent(
+            FileSnapshot snapshot, StoredRelease stored, Draft draft, Clearance clearance) {
+        return admitContent(snapshot, stored.parse(snapshot.file().file()), PendingFiles.NONE, draft, clearance)
+                .thenCompose(admitted -> requireEncryptionKeys(snapshot, stored).thenApply(present -> admitted));
     }
 
     /** A missing key that the current release needs as well does not prevent a rollback. */
@@ -189,8 +192,7 @@ final class ReleaseGate {
                     : admitLaterRules(snapshot, rule, draft);
         }
         return writes.readRelease(snapshot, rule.release())
-                .thenCompose(stored -> admitContent(
-                        snapshot, stored.parse(snapshot.file().file()), PendingFiles.NONE, draft, Clearance.NONE))
+                .thenCompose(stored -> admitAsNewContent(snapshot, stored, draft, Clearance.NONE))
                 .thenAccept(admitted -> {});
     }
 

@@ -81,6 +81,9 @@ public final class SecretCommands {
                     done -> done.changes() != null
                             ? "submitted for approval: change " + String.join(", ", done.changes())
                             : "encrypted " + done.releases().size() + " files again");
+            context.terminal()
+                    .say(
+                            "Keep the old key: canary releases, references, open change requests and old releases are not re-encrypted.");
             return 0;
         }
     }

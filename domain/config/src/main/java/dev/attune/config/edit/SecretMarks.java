@@ -171,17 +171,24 @@ public final class SecretMarks {
 
     /** Marks the secrets of a replacement in a declared format. */
     public static Bytes replaceKeepingSecrets(String file, Format format, Bytes current, Bytes content) {
-        return ParseMeter.measure(() -> markSecretKeys(file, format, current, content));
+        return replaceKeepingSecrets(file, format, current, format, content);
     }
 
-    private static Bytes markSecretKeys(String file, Format format, Bytes current, Bytes content) {
+    /** Marks the secrets of a replacement whose format may differ from the current one. */
+    public static Bytes replaceKeepingSecrets(
+            String file, Format currentFormat, Bytes current, Format format, Bytes content) {
+        return ParseMeter.measure(() -> markSecretKeys(file, currentFormat, current, format, content));
+    }
+
+    private static Bytes markSecretKeys(
+            String file, Format currentFormat, Bytes current, Format format, Bytes content) {
         String old = TextFile.shown(current);
         if (SecretSyntax.findEncrypted(old).isEmpty()) return content;
         if (SecretSyntax.isEncryptedFile(old)) return markWholeFile(content, false);
         String text = Documents.decode(content);
         if (text.startsWith(MARK) || SecretSyntax.isEncryptedFile(text)) return content;
-        Optional<Document> replaced = parseIfKeysHaveSecrets(file, format, current);
-        if (replaced.isEmpty()) {
+        Optional<Document> replaced = parseIfKeysHaveSecrets(file, currentFormat, current);
+        if (replaced.isEmpty() || !format.hasKeys()) {
             if (isSecret(text)) return content;
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,

@@ -1,6 +1,8 @@
 package dev.attune.config.edit;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.ParseMeter;
+import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Digests;
@@ -10,122 +12,139 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides which unmarked values of a replacement may be secrets of the old content. It decrypts nothing, so the result cannot confirm a guess.
- * A <em>field</em> is a key without its list indexes, such as {@code users[].password}.
+ * A <em>field</em> is a key without its list indexes and profiles. If a secret may have moved, each new value of its field counts as secret.
  */
 final class SecretPositions {
+    private static final int ENTRY_BYTES = 160;
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+    // Encryption would stop these from being resolved: a lone placeholder, and a reference to another file.
+    private static final Pattern RESOLVED_LATER = Pattern.compile("^\\$\\{[^{}:]++}$|\\$\\{[\\w./@-]++#");
+    private static final Set<String> TRIVIAL_VALUES = Set.of("", "true", "false");
 
+    private final Outline before;
+    private final Outline after;
     // Both map to the plaintext that precedes the secret in its value.
-    private final Map<String, String> secretKeys = new TreeMap<>();
+    private final Map<Position, String> unmoved = new TreeMap<>();
     private final Map<String, String> movedFields = new TreeMap<>();
-    private final Map<String, Set<String>> oldValuesByField = new TreeMap<>();
+    private final Map<Map.Entry<String, String>, String> prefixesByKeyAndValue =
+            new TreeMap<>(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
 
     SecretPositions(Document old, Document replacement) {
-        Map<String, Long> oldCounts = countSecretsByField(old);
-        Map<String, Long> newCounts = countSecretsByField(replacement);
-        Set<String> fields = oldCounts.keySet();
-        ListElements before = new ListElements(old, fields);
-        ListElements after = new ListElements(replacement, fields);
-        streamEntries(old).forEach(each -> {
-            String field = toField(each.getKey());
-            if (fields.contains(field))
-                oldValuesByField.computeIfAbsent(field, none -> new TreeSet<>()).add(each.getValue());
+        Set<String> fields = new TreeSet<>();
+        forEachValue(old, (position, value) -> {
+            if (SecretMarks.isSecret(value)) fields.add(position.toField());
         });
-        Set<String> newValues =
-                streamSecrets(replacement).map(Map.Entry::getValue).collect(Collectors.toCollection(TreeSet::new));
-        Set<String> keysWithOldValues = streamEntries(replacement)
-                .filter(each -> isOldValue(each.getKey(), each.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toCollection(TreeSet::new));
-
-        streamSecrets(old).forEach(secret -> {
-            String key = secret.getKey();
-            String value = secret.getValue();
-            String field = toField(key);
-            boolean inList = !field.equals(key);
-            if (inList && newValues.contains(value)) return;
-            String prefix = value.substring(0, Math.max(0, value.indexOf(SecretSyntax.ENCRYPTED_START)));
-            secretKeys.put(key, prefix);
-            boolean lacksMarks = newCounts.getOrDefault(field, 0L) < oldCounts.getOrDefault(field, 0L);
-            if (inList && lacksMarks && (keysWithOldValues.contains(key) || !before.isSameElement(key, after)))
-                movedFields.put(field, prefix);
+        before = new Outline(old, fields);
+        after = new Outline(replacement, fields);
+        forEachValue(old, (position, value) -> {
+            if (SecretMarks.isSecret(value)) locateSecret(position, value);
         });
+        forEachValue(replacement, this::selectValue);
     }
 
     /** Returns a value of the replacement, with a mark if it may be a secret. */
     String mark(String key, String value) {
-        if (SecretMarks.isSecret(value)) return value;
-        String prefix = secretKeys.get(key);
-        if (prefix == null && !isOldValue(key, value)) prefix = movedFields.get(toField(key));
+        String prefix = prefixesByKeyAndValue.get(Map.entry(key, value));
         if (prefix == null) return value;
         // An encrypted placeholder would not be resolved.
         int start = prefix.contains("${") && value.startsWith(prefix) ? prefix.length() : 0;
-        return value.substring(0, start) + SecretSyntax.MARK + value.substring(start);
+        String secret = value.substring(start);
+        return RESOLVED_LATER.matcher(secret).find() ? value : value.substring(0, start) + SecretSyntax.MARK + secret;
     }
 
-    private boolean isOldValue(String key, String value) {
-        return oldValuesByField.getOrDefault(toField(key), Set.of()).contains(value);
+    private void locateSecret(Position position, String secret) {
+        String field = position.toField();
+        if (after.count(field, secret) >= before.count(field, secret)) return;
+        String prefix = secret.substring(0, Math.max(0, secret.indexOf(SecretSyntax.ENCRYPTED_START)));
+        String next = after.values.get(position);
+        boolean samePlace = next != null && !isOldValue(field, next) && before.isSameElement(position, after);
+        if (samePlace) unmoved.put(position, prefix);
+        if (!samePlace || !Objects.equals(before.fieldSizes.get(field), after.fieldSizes.get(field)))
+            movedFields.put(field, prefix);
     }
 
-    private static Map<String, Long> countSecretsByField(Document content) {
-        return streamSecrets(content)
-                .collect(Collectors.groupingBy(each -> toField(each.getKey()), TreeMap::new, Collectors.counting()));
+    private void selectValue(Position position, String value) {
+        if (SecretMarks.isSecret(value)) return;
+        String field = position.toField();
+        String prefix = unmoved.get(position);
+        if (prefix == null && !TRIVIAL_VALUES.contains(value) && !isOldValue(field, value))
+            prefix = movedFields.get(field);
+        if (prefix != null) prefixesByKeyAndValue.put(Map.entry(position.key, value), prefix);
     }
 
-    private static Stream<Map.Entry<String, String>> streamSecrets(Document content) {
-        return streamEntries(content).filter(each -> SecretMarks.isSecret(each.getValue()));
+    /** An additional occurrence of an old value may be a secret that equals it. */
+    private boolean isOldValue(String field, String value) {
+        return after.count(field, value) <= before.count(field, value);
     }
 
-    private static Stream<Map.Entry<String, String>> streamEntries(Document content) {
-        return content.documents().stream().flatMap(part -> part.keys().entrySet().stream());
+    private static void forEachValue(Document content, BiConsumer<Position, String> action) {
+        for (Part part : content.documents()) {
+            String profiles = String.valueOf(part.profiles());
+            part.keys().forEach((key, value) -> action.accept(new Position(profiles, key), value));
+        }
     }
 
-    private static String toField(String key) {
-        return key.indexOf('[') < 0 ? key : INDEX.matcher(key).replaceAll("[]");
+    private record Position(String profiles, String key) implements Comparable<Position> {
+        @Override
+        public int compareTo(Position other) {
+            int order = key.compareTo(other.key);
+            return order != 0 ? order : profiles.compareTo(other.profiles);
+        }
+
+        String toField() {
+            return key.indexOf('[') < 0 ? key : INDEX.matcher(key).replaceAll("");
+        }
+
+        /** Returns the position of the innermost list element. Its key is empty outside lists. */
+        Position toElement() {
+            return new Position(
+                    profiles,
+                    key.substring(
+                            0,
+                            INDEX.matcher(key)
+                                    .results()
+                                    .mapToInt(MatchResult::end)
+                                    .max()
+                                    .orElse(0)));
+        }
     }
 
-    /** Identifies each list element by a hash of its fields and their values, apart from the values of secret fields. */
-    private static final class ListElements {
-        private final Map<String, Long> hashes = new TreeMap<>();
-        private final Map<Long, Integer> counts = new TreeMap<>();
+    /** The values that one content has in the secret fields, and a hash of the other values of their list elements. */
+    private static final class Outline {
+        private final Map<Position, String> values = new TreeMap<>();
+        private final Map<String, Integer> fieldSizes = new TreeMap<>();
+        private final Map<String, Map<String, Integer>> valueCounts = new TreeMap<>();
+        private final Map<Position, Long> elementHashes = new TreeMap<>();
 
-        ListElements(Document content, Set<String> secretFields) {
-            if (secretFields.stream().noneMatch(field -> field.contains("[]"))) return;
-            streamEntries(content).forEach(each -> {
-                String field = toField(each.getKey());
-                if (field.equals(each.getKey())) return;
-                String text = secretFields.contains(field) ? field : field + "=" + each.getValue();
-                hashes.merge(
-                        toElement(each.getKey()),
-                        HexFormat.fromHexDigitsToLong(Digests.sha256(Bytes.utf8(text)), 0, 16),
-                        Long::sum);
+        Outline(Document content, Set<String> secretFields) {
+            forEachValue(content, (position, value) -> {
+                String field = position.toField();
+                if (secretFields.contains(field)) {
+                    ParseMeter.count(ENTRY_BYTES + 2L * field.length());
+                    values.put(position, value);
+                    fieldSizes.merge(field, 1, Integer::sum);
+                    valueCounts.computeIfAbsent(field, none -> new TreeMap<>()).merge(value, 1, Integer::sum);
+                } else if (!field.equals(position.key)) {
+                    ParseMeter.count(ENTRY_BYTES + 2L * field.length());
+                    String hash = Digests.sha256(Bytes.utf8(field + "=" + value));
+                    elementHashes.merge(position.toElement(), HexFormat.fromHexDigitsToLong(hash, 0, 16), Long::sum);
+                }
             });
-            hashes.values().forEach(hash -> counts.merge(hash, 1, Integer::sum));
         }
 
-        /** Returns whether both contents have the same element at this key, and equally many that look like it. */
-        boolean isSameElement(String key, ListElements other) {
-            Long hash = hashes.get(toElement(key));
-            return hash != null
-                    && hash.equals(other.hashes.get(toElement(key)))
-                    && Objects.equals(counts.get(hash), other.counts.get(hash));
+        int count(String field, String value) {
+            return valueCounts.getOrDefault(field, Map.of()).getOrDefault(value, 0);
         }
 
-        private static String toElement(String key) {
-            return key.substring(
-                    0,
-                    INDEX.matcher(key)
-                            .results()
-                            .mapToInt(MatchResult::end)
-                            .max()
-                            .orElse(0));
+        boolean isSameElement(Position position, Outline other) {
+            Position element = position.toElement();
+            return Objects.equals(elementHashes.get(element), other.elementHashes.get(element));
         }
     }
 }

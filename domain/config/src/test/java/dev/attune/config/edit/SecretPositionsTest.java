@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.config.format.Document;
 import dev.attune.model.Bytes;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,14 +18,19 @@ final class SecretPositionsTest {
                     """
             removed element  | [{n: a}, {n: b, v: S}]       | [{n: b, v: pw}]                | u[0].v
             inserted element | [{n: b, v: S}]               | [{n: a, v: x}, {n: b, v: pw}]  | u[0].v u[1].v
-            appended element | [{n: b, v: S}]               | [{n: b, v: pw}, {n: a, v: x}]  | u[0].v
-            swapped values   | [open, S]                    | [pw, open]                     | u[0] u[1]
+            appended element | [{n: b, v: S}]               | [{n: b, v: pw}, {n: a, v: x}]  | u[0].v u[1].v
+            swapped values   | [open, S]                    | [pw, open]                     | u[0]
             swapped, edited  | [{n: a, v: 1}, {n: b, v: S}] | [{n: b, v: pw}, {n: a, v: 2}]  | u[0].v u[1].v
             known plaintext  | [S, open]                    | [x, pw, open]                  | u[0] u[1]
             nested list      | [{l: [a]}, {l: [S]}]         | [{l: [pw]}]                    | u[0].l[0]
             same order       | [{n: a, v: 1}, {n: b, v: S}] | [{n: a, v: 2}, {n: b, v: pw}]  | u[1].v
             moved ciphertext | [open, S]                    | [S, x, y]                      | u[0]
             one of two kept  | [open, S, S]                 | [pw, S]                        | u[0] u[1]
+            marked one first | [S]                          | ['{secret}x', pw]              | u[0] u[1]
+            value to list    | S                            | [x, pw]                        | u[0] u[1]
+            list to value    | [open, S]                    | pw                             | u
+            equal to another | [open, S]                    | [open, open]                   | u[1]
+            no secrets       | [S]                          | [pw, true, null, '${host}']    | u[0]
             one more marked  | [S]                          | [pw, '{secret}x']              | u[0] u[1]
             """)
     void secretInAList_staysSecret(String edit, String before, String after, String secretKeys) {
@@ -35,6 +41,17 @@ final class SecretPositionsTest {
                 .filteredOn(each -> SecretMarks.isSecret(each.getValue()))
                 .extracting(Map.Entry::getKey)
                 .containsExactly(secretKeys.split(" "));
+    }
+
+    @Test
+    void valueOfAnotherProfile_staysPlaintext() {
+        String prod = "\n---\nspring.config.activate.on-profile: prod\nu: ";
+
+        assertThat(SecretMarks.replaceKeepingSecrets(
+                                "a.yaml", toContent("dev" + prod + "S"), toContent("test" + prod + "pw"))
+                        .toUtf8())
+                .startsWith("u: test\n")
+                .contains("{secret}pw");
     }
 
     private static Bytes toContent(String list) {

@@ -151,6 +151,24 @@ final class NacosReleaseGateTest {
     void escapedSecretInsideALongerValue_needsItsMark() throws Exception {
         publish("db.yaml", "", "pw: '{secret}hunter''2'");
         assertThat(publish("db.yaml", "", "url: 'db?p=hunter''2'")).contains("repeats a secret");
+        assertThat(publish("db.yaml", "", "#pw: 'hunter''2'\npw: new")).contains("repeats a secret");
+    }
+
+    @Test
+    void referencedSecret_staysSecret() throws Exception {
+        nacos.release("orders", "db.yaml", "pw: '{secret}hunter2'");
+        for (String url : List.of("db?p=${orders/db.yaml#pw}", "other?p=${orders/db.yaml#pw}", "other?p=hunter2")) {
+            assertThat(publish("a.yaml", "", "url: '" + url + "'")).isEqualTo(OK);
+            assertThat(readStored("a.yaml")).doesNotContain("hunter2");
+            assertThat(readKey("a.yaml", Format.YAML, "url")).endsWith("?p=hunter2");
+        }
+    }
+
+    @Test
+    void secret_staysSecretWhenTheTypeChanges() throws Exception {
+        publish("db", "yaml", "a:\n  p: '{secret}old'");
+        assertThat(publish("db", "properties", "a.p=hunter2")).isEqualTo(OK);
+        assertThat(readStored("db")).doesNotContain("hunter2");
     }
 
     @Test
@@ -158,6 +176,10 @@ final class NacosReleaseGateTest {
         publish("db.yaml", "", "h: a\nurl: '${h}?p={secret}hunter2'");
         assertThat(publish("db.yaml", "", "h: b\nurl: '${h}?p=hunter2'")).isEqualTo(OK);
         assertThat(readStored("db.yaml")).contains("${h}?p={sealed:");
+
+        publish("a.yaml", "", "url: '${orders/db.yaml#h}?p={secret}old'");
+        assertThat(publish("a.yaml", "", "url: '${orders/db.yaml#h}?p=new'")).isEqualTo(OK);
+        assertThat(readStored("a.yaml")).contains("#h}?p={sealed:");
     }
 
     @Test

@@ -22,15 +22,19 @@ public final class ExposedSecrets {
         String old = TextFile.shown(released);
         List<String> plaintexts = SecretSyntax.findEncrypted(old).stream()
                 .map(each -> secrets.toComparable(file, each, true))
+                .map(ExposedSecrets::removeQuoting)
                 .filter(each -> each.length() >= LENGTH_MIN)
                 .distinct()
                 .toList();
-        String before = Secrets.mask(old);
-        String after = Secrets.mask(content.text());
+        String before = removeQuoting(Secrets.mask(old));
+        String after = removeQuoting(Secrets.mask(content.text()));
         if (plaintexts.isEmpty() || before.equals(after)) return;
         // In the text, a value may have escapes.
-        List<String> values =
-                content.values().stream().distinct().map(Secrets::mask).toList();
+        List<String> values = content.values().stream()
+                .distinct()
+                .map(Secrets::mask)
+                .map(ExposedSecrets::removeQuoting)
+                .toList();
         if (sumLengths(plaintexts) * (before.length() + Math.max(after.length(), sumLengths(values))) > COMPARISONS_MAX)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
@@ -44,6 +48,11 @@ public final class ExposedSecrets {
                         ErrorCode.FAILED_PRECONDITION,
                         "The content repeats a secret of " + file + " in plaintext (expected: " + SecretSyntax.MARK
                                 + " before each secret, and none in a comment)");
+    }
+
+    /** A line that was commented out keeps its escapes. */
+    private static String removeQuoting(String text) {
+        return text.replace("\\", "").replace("'", "");
     }
 
     private static long sumLengths(List<String> texts) {

@@ -23,15 +23,17 @@ import java.util.regex.Pattern;
 final class SecretPositions {
     private static final int ENTRY_BYTES = 160;
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w./#@\\[\\]-]++(?::[^{}]*+)?}++");
     // Encryption would stop these from being resolved: a lone placeholder, and a reference to another file.
     private static final Pattern RESOLVED_LATER = Pattern.compile("^\\$\\{[^{}:]++}$|\\$\\{[\\w./@-]++#");
     private static final Set<String> TRIVIAL_VALUES = Set.of("", "true", "false");
 
     private final Outline before;
     private final Outline after;
+    private final Set<String> movedFields = new TreeSet<>();
     // Both map to the plaintext that precedes the secret in its value.
     private final Map<Position, String> unmoved = new TreeMap<>();
-    private final Map<String, String> movedFields = new TreeMap<>();
+
     private final Map<Map.Entry<String, String>, String> prefixesByKeyAndValue =
             new TreeMap<>(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
 
@@ -63,24 +65,39 @@ final class SecretPositions {
         if (after.count(field, secret) >= before.count(field, secret)) return;
         String prefix = secret.substring(0, Math.max(0, secret.indexOf(SecretSyntax.ENCRYPTED_START)));
         String next = after.values.get(position);
-        boolean samePlace = next != null && !isOldValue(field, next) && before.isSameElement(position, after);
+        boolean sameSize = Objects.equals(before.fieldSizes.get(field), after.fieldSizes.get(field));
+        boolean inList = !field.equals(position.key);
+        boolean samePlace = next != null
+                && !isOldValue(field, next)
+                && (!inList || (sameSize && before.isSameElement(position, after)));
         if (samePlace) unmoved.put(position, prefix);
-        if (!samePlace || !Objects.equals(before.fieldSizes.get(field), after.fieldSizes.get(field)))
-            movedFields.put(field, prefix);
+        if (!samePlace || !sameSize) movedFields.add(field);
     }
 
     private void selectValue(Position position, String value) {
         if (SecretMarks.isSecret(value)) return;
         String field = position.toField();
         String prefix = unmoved.get(position);
-        if (prefix == null && !TRIVIAL_VALUES.contains(value) && !isOldValue(field, value))
-            prefix = movedFields.get(field);
+        if (prefix == null
+                && movedFields.contains(field)
+                && !TRIVIAL_VALUES.contains(value)
+                && !isOldValue(field, value)) {
+            prefix = cutAfterLast(PLACEHOLDER, value);
+            if (prefix.equals(value)) return;
+        }
         if (prefix != null) prefixesByKeyAndValue.put(Map.entry(position.key, value), prefix);
     }
 
     /** An additional occurrence of an old value may be a secret that equals it. */
     private boolean isOldValue(String field, String value) {
         return after.count(field, value) <= before.count(field, value);
+    }
+
+    /** Returns the text up to the end of the last match; empty if there is none. */
+    private static String cutAfterLast(Pattern pattern, String text) {
+        return text.substring(
+                0,
+                pattern.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0));
     }
 
     private static void forEachValue(Document content, BiConsumer<Position, String> action) {
@@ -101,17 +118,9 @@ final class SecretPositions {
             return key.indexOf('[') < 0 ? key : INDEX.matcher(key).replaceAll("");
         }
 
-        /** Returns the position of the innermost list element. Its key is empty outside lists. */
+        /** Returns the position of the innermost list element.  */
         Position toElement() {
-            return new Position(
-                    profiles,
-                    key.substring(
-                            0,
-                            INDEX.matcher(key)
-                                    .results()
-                                    .mapToInt(MatchResult::end)
-                                    .max()
-                                    .orElse(0)));
+            return new Position(profiles, cutAfterLast(INDEX, key));
         }
     }
 
@@ -142,9 +151,11 @@ final class SecretPositions {
             return valueCounts.getOrDefault(field, Map.of()).getOrDefault(value, 0);
         }
 
+        /** An element without other values cannot be recognized. */
         boolean isSameElement(Position position, Outline other) {
             Position element = position.toElement();
-            return Objects.equals(elementHashes.get(element), other.elementHashes.get(element));
+            Long hash = elementHashes.get(element);
+            return hash != null && hash.equals(other.elementHashes.get(element));
         }
     }
 }

@@ -29,7 +29,8 @@ final class SecretPositionsTest {
             marked one first | [S]                          | ['{secret}x', pw]              | u[0] u[1]
             value to list    | S                            | [x, pw]                        | u[0] u[1]
             list to value    | [open, S]                    | pw                             | u
-            equal to another | [open, S]                    | [open, open]                   | u[1]
+            equal to another | [open, S]                    | [open, open]                   | u[0] u[1]
+            unnamed, edited  | [open, S]                    | [pw, other]                    | u[0] u[1]
             no secrets       | [S]                          | [pw, true, null, '${host}']    | u[0]
             one more marked  | [S]                          | [pw, '{secret}x']              | u[0] u[1]
             """)
@@ -41,6 +42,14 @@ final class SecretPositionsTest {
                 .filteredOn(each -> SecretMarks.isSecret(each.getValue()))
                 .extracting(Map.Entry::getKey)
                 .containsExactly(secretKeys.split(" "));
+    }
+
+    @Test
+    void placeholderInANewListElement_staysPlaintext() {
+        assertThat(SecretMarks.replaceKeepingSecrets(
+                                "a.yaml", toContent("[S]"), toContent("['--a=${a:${b}}', '${h}?p=pw']"))
+                        .toUtf8())
+                .contains("'--a=${a:${b}}'", "${h}{secret}?p=pw");
     }
 
     @Test

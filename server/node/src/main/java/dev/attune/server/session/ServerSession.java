@@ -108,7 +108,7 @@ final class ServerSession implements ClientFrame.Handler {
     }
 
     /** @param onClose runs when the connection has closed */
-    void start(Runnable onClose) {
+    void start(ServerFrame.Hello hello, Runnable onClose) {
         MemoryShare requests = services.memory().requests();
         InboundMeter meter = new InboundMeter(
                 requests,
@@ -129,7 +129,7 @@ final class ServerSession implements ClientFrame.Handler {
                     .ifPresent(ids -> outbox.add(ServerFrameCodec.encode(new ServerFrame.Failure(
                             SessionProtocol.PREDECESSORS_ID, ErrorCode.FAILED_PRECONDITION, ids, 0))));
         notices.sendDue(false);
-        outbox.add(ServerFrameCodec.encode(services.hello().get()));
+        outbox.add(ServerFrameCodec.encode(hello));
     }
 
     /** Closes the session if it serves instances, and returns their number. Callable from any thread. */

@@ -3,6 +3,7 @@ package dev.attune.server.session;
 import dev.attune.access.Permission;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.model.session.ServerFrame;
 import dev.attune.model.session.SessionProtocol;
 import io.vertx.core.Vertx;
 import java.util.Collections;
@@ -56,15 +57,16 @@ public final class SessionRoutes implements Routes {
     public void mount(RouteTable table) {
         table.webSocket(new RouteTable.WebSocketRoute(
                 SessionProtocol.PATH, Permission.KNOWN, "openSession", subprotocols, (socket, principal) -> {
+                    ServerFrame.Hello hello = services.hello().get();
                     // A restored cluster has tokens before it has an id. A client would bind itself to the empty id.
-                    if (services.hello().get().clusterId().isEmpty()) {
+                    if (hello.clusterId().isEmpty()) {
                         socket.close(STATUS_TRY_AGAIN, "the cluster is not initialised yet");
                         return;
                     }
                     var session =
                             new ServerSession(services, gate, socket, principal, Vertx.currentContext(), throttle);
                     open.add(session);
-                    session.start(() -> open.remove(session));
+                    session.start(hello, () -> open.remove(session));
                 }));
     }
 

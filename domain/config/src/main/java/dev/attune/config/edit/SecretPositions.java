@@ -4,10 +4,13 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.ParseMeter;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Digests;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,9 +33,10 @@ final class SecretPositions {
 
     private final Outline before;
     private final Outline after;
-    private final Set<String> movedFields = new TreeSet<>();
+
     // Both map to the plaintext that precedes the secret in its value.
     private final Map<Position, String> unmoved = new TreeMap<>();
+    private final Map<String, NavigableSet<String>> movedFields = new TreeMap<>();
 
     private final Map<Map.Entry<String, String>, String> prefixesByKeyAndValue =
             new TreeMap<>(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
@@ -54,10 +58,15 @@ final class SecretPositions {
     String mark(String key, String value) {
         String prefix = prefixesByKeyAndValue.get(Map.entry(key, value));
         if (prefix == null) return value;
-        // An encrypted placeholder would not be resolved.
-        int start = prefix.contains("${") && value.startsWith(prefix) ? prefix.length() : 0;
+        int start = findSecretStart(prefix, value);
+
         String secret = value.substring(start);
         return RESOLVED_LATER.matcher(secret).find() ? value : value.substring(0, start) + SecretSyntax.MARK + secret;
+    }
+
+    /** A prefix with a placeholder stays plaintext, because an encrypted placeholder is not resolved. */
+    private static int findSecretStart(String prefix, String value) {
+        return prefix.contains("${") && value.startsWith(prefix) ? prefix.length() : 0;
     }
 
     private void locateSecret(Position position, String secret) {
@@ -71,20 +80,25 @@ final class SecretPositions {
                 && !isOldValue(field, next)
                 && (!inList || (sameSize && before.isSameElement(position, after)));
         if (samePlace) unmoved.put(position, prefix);
-        if (!samePlace || !sameSize) movedFields.add(field);
+        if (!samePlace || !sameSize)
+            movedFields.computeIfAbsent(field, none -> new TreeSet<>()).add(prefix);
     }
 
     private void selectValue(Position position, String value) {
         if (SecretMarks.isSecret(value)) return;
         String field = position.toField();
         String prefix = unmoved.get(position);
-        if (prefix == null
-                && movedFields.contains(field)
-                && !TRIVIAL_VALUES.contains(value)
-                && !isOldValue(field, value)) {
-            prefix = cutAfterLast(PLACEHOLDER, value);
-            if (prefix.equals(value)) return;
+        NavigableSet<String> movedPrefixes = movedFields.get(field);
+        if (prefix == null && movedPrefixes != null && !TRIVIAL_VALUES.contains(value) && !isOldValue(field, value)) {
+            prefix = Objects.requireNonNullElse(movedPrefixes.floor(value), "");
+            String rest = value.substring(findSecretStart(prefix, value));
+            if (PLACEHOLDER.matcher(rest).find()
+                    && !RESOLVED_LATER.matcher(rest).find()) {
+                requireMarks(position);
+                return;
+            }
         }
+
         if (prefix != null) prefixesByKeyAndValue.put(Map.entry(position.key, value), prefix);
     }
 
@@ -93,11 +107,14 @@ final class SecretPositions {
         return after.count(field, value) <= before.count(field, value);
     }
 
-    /** Returns the text up to the end of the last match; empty if there is none. */
-    private static String cutAfterLast(Pattern pattern, String text) {
-        return text.substring(
-                0,
-                pattern.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0));
+    /** Either guess about such a value could do harm: encryption disables its placeholder, and plaintext may expose a secret. */
+    private void requireMarks(Position position) {
+        String field = position.toField();
+        if (after.secretCounts.getOrDefault(field, 0) < before.secretCounts.getOrDefault(field, 0))
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    position.key + ": has a placeholder, but may be a secret that has moved (expected: "
+                            + SecretSyntax.MARK + " before each secret; attune put replaces the file as it is)");
     }
 
     private static void forEachValue(Document content, BiConsumer<Position, String> action) {
@@ -118,9 +135,14 @@ final class SecretPositions {
             return key.indexOf('[') < 0 ? key : INDEX.matcher(key).replaceAll("");
         }
 
-        /** Returns the position of the innermost list element.  */
+        /** Returns the position of the innermost list element. */
         Position toElement() {
-            return new Position(profiles, cutAfterLast(INDEX, key));
+            int end = INDEX.matcher(key)
+                    .results()
+                    .mapToInt(MatchResult::end)
+                    .max()
+                    .orElse(0);
+            return new Position(profiles, key.substring(0, end));
         }
     }
 
@@ -128,6 +150,8 @@ final class SecretPositions {
     private static final class Outline {
         private final Map<Position, String> values = new TreeMap<>();
         private final Map<String, Integer> fieldSizes = new TreeMap<>();
+        private final Map<String, Integer> secretCounts = new TreeMap<>();
+
         private final Map<String, Map<String, Integer>> valueCounts = new TreeMap<>();
         private final Map<Position, Long> elementHashes = new TreeMap<>();
 
@@ -138,6 +162,8 @@ final class SecretPositions {
                     ParseMeter.count(ENTRY_BYTES + 2L * field.length());
                     values.put(position, value);
                     fieldSizes.merge(field, 1, Integer::sum);
+                    if (SecretMarks.isSecret(value)) secretCounts.merge(field, 1, Integer::sum);
+
                     valueCounts.computeIfAbsent(field, none -> new TreeMap<>()).merge(value, 1, Integer::sum);
                 } else if (!field.equals(position.key)) {
                     ParseMeter.count(ENTRY_BYTES + 2L * field.length());

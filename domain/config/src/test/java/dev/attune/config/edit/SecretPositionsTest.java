@@ -1,6 +1,7 @@
 package dev.attune.config.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.config.format.Document;
 import dev.attune.model.Bytes;
@@ -8,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the contents, {@code S} stands for an encrypted value. */
 final class SecretPositionsTest {
@@ -44,12 +46,25 @@ final class SecretPositionsTest {
                 .containsExactly(secretKeys.split(" "));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"hunter${x}2", "hunter$${x}2", "hunter${x}", "${PW:hunter}", "db://u:hunter@${a:${b}}/x"})
+    void possibleSecretWithAPlaceholder_isRefused(String value) {
+        assertThatThrownBy(() -> replace("[S]", "[new, '" + value + "']"))
+                .hasMessageContainingAll("u[1]", "{secret}")
+                .hasMessageNotContaining("hunter");
+    }
+
     @Test
-    void placeholderInANewListElement_staysPlaintext() {
-        assertThat(SecretMarks.replaceKeepingSecrets(
-                                "a.yaml", toContent("[S]"), toContent("['--a=${a:${b}}', '${h}?p=pw']"))
-                        .toUtf8())
-                .contains("'--a=${a:${b}}'", "${h}{secret}?p=pw");
+    void placeholderInANewListElement_staysPlaintextIfTheSecretsAreMarked() {
+        assertThat(replace("[S]", "['--a=${a}', '{secret}pw']")).isEqualTo("u: ['--a=${a}', '{secret}pw']");
+    }
+
+    @Test
+    void movedSecrets_keepThePlaceholdersThatPrecededThem() {
+        String secret = toContent("S").toUtf8().substring("u: '".length());
+
+        assertThat(replace("['${a}=" + secret + ", '${b}=" + secret + "]", "[x, '${b}=pw', '${a}=pw']"))
+                .contains("${a}={secret}pw", "${b}={secret}pw");
     }
 
     @Test
@@ -61,6 +76,11 @@ final class SecretPositionsTest {
                         .toUtf8())
                 .startsWith("u: test\n")
                 .contains("{secret}pw");
+    }
+
+    private static String replace(String before, String after) {
+        return SecretMarks.replaceKeepingSecrets("a.yaml", toContent(before), toContent(after))
+                .toUtf8();
     }
 
     private static Bytes toContent(String list) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.centre.files.Edit;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
@@ -232,6 +233,31 @@ final class NacosReleaseGateTest {
         assertThatThrownBy(() -> configure(Role.PUBLISHER, "db.properties", "")).hasMessageContaining("has policies");
         configure(Role.ADMIN, "db.properties", "");
         nacos.release("orders", "db", "other=1");
+    }
+
+    @Test
+    void protectedOverlay_cannotBeHiddenOrRevealed() {
+        nacos.release("orders", "db.properties", "pool.size=5");
+        releaseOverlay("east", "pool.size=6");
+        Coordinate hiding = releaseOverlay("East", "pool.size=5");
+        protect("pool.*");
+
+        assertThatThrownBy(() -> releaseOverlay("EAST", "pool.size=5")).hasMessageContaining("rollout policy careful");
+        assertThatThrownBy(() -> nacos.files
+                        .delete(RunningFacade.ADMIN, hiding, false, Edit.because(""))
+                        .join())
+                .hasMessageContaining("rollout policy careful");
+        nacos.files
+                .delete(RunningFacade.ADMIN, releaseOverlay("west", "pool.size=5"), false, Edit.because(""))
+                .join();
+    }
+
+    private Coordinate releaseOverlay(String cluster, String content) {
+        Coordinate file = new Coordinate("prod", "orders", cluster, "db.properties");
+        nacos.files
+                .publish(RunningFacade.ADMIN, file, Bytes.utf8(content), Edit.because(""))
+                .join();
+        return file;
     }
 
     @Test

@@ -164,30 +164,47 @@ final class RolloutRules {
             FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
         Coordinate file = snapshot.file();
         List<Policy> active = selectPolicies(found, file.application(), file.cluster());
-        return readReplaced(snapshot).thenApply(old -> {
-            // A new or deleted overlay changes only the values that differ from the default.
-            NavigableSet<String> changed = compare(file, old, content, old.isEmpty() || content.isEmpty());
-            Optional<Format> before = ServedFormat.findStored(snapshot)
-                    .filter(each -> snapshot.settings().format().isEmpty());
-            Optional<Format> after = ServedFormat.find(snapshot);
-            if (after.isPresent()
-                    || before.filter(each -> each != snapshot.format()).isPresent())
-                changed.addAll(compare(file, reparse(file, old, before), reparse(file, content, after), false));
-            return byMostCareful(active, changed);
+        return readCurrent(snapshot).thenCompose(old -> {
+            Optional<PolicyRollout> own = byMostCareful(active, findChangedKeys(snapshot, old, content));
+            if (old.isPresent() == content.isPresent()) return CompletableFuture.completedFuture(own);
+            return findByHiddenFiles(snapshot, content.or(() -> old), found)
+                    .thenApply(others ->
+                            Stream.concat(own.stream(), others.stream()).max(careful()));
         });
+    }
+
+    /** Compares a new or deleted file with each file that it hides, one at a time. */
+    private CompletableFuture<List<PolicyRollout>> findByHiddenFiles(
+            FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
+        return ShadowedFiles.find(writes.keyspaceClient(), snapshot).thenCompose(files -> {
+            List<PolicyRollout> required = new ArrayList<>();
+            CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+            for (Coordinate file : files) {
+                List<Policy> active = selectPolicies(found, file.application(), file.cluster());
+                all = all.thenCompose(done -> writes.snapshot(file).thenCompose(this::readCurrent))
+                        .thenAccept(hidden -> byMostCareful(active, findChangedKeys(snapshot, hidden, content))
+                                .ifPresent(required::add));
+            }
+            return all.thenApply(done -> required);
+        });
+    }
+
+    private NavigableSet<String> findChangedKeys(
+            FileSnapshot snapshot, Optional<Document> old, Optional<Document> content) {
+        Coordinate file = snapshot.file();
+        // A new or deleted overlay changes only the values that differ from the default.
+        NavigableSet<String> changed = compare(file, old, content, old.isEmpty() || content.isEmpty());
+        Optional<Format> before = ServedFormat.findStored(snapshot)
+                .filter(each -> snapshot.settings().format().isEmpty());
+        Optional<Format> after = ServedFormat.find(snapshot);
+        if (after.isPresent()
+                || before.filter(each -> each != snapshot.format()).isPresent())
+            changed.addAll(compare(file, reparse(file, old, before), reparse(file, content, after), false));
+        return changed;
     }
 
     private static Optional<Document> reparse(Coordinate file, Optional<Document> content, Optional<Format> format) {
         return format.isEmpty() ? content : content.map(each -> parse(file, format.get(), each.bytes()));
-    }
-
-    /** Reads the current release, or for a new file that of the file which it hides. */
-    private CompletableFuture<Optional<Document>> readReplaced(FileSnapshot snapshot) {
-        if (snapshot.pointer().map(Pointer::stable).orElse(0L) != 0) return readCurrent(snapshot);
-        return ShadowedFiles.find(writes.keyspaceClient(), snapshot)
-                .thenCompose(hidden -> hidden.isEmpty()
-                        ? CompletableFuture.completedFuture(Optional.empty())
-                        : writes.snapshot(hidden.get()).thenCompose(this::readCurrent));
     }
 
     private CompletableFuture<Optional<Document>> readCurrent(FileSnapshot snapshot) {

@@ -9,19 +9,18 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Finds the file that a new file replaces for clients: Apollo ignores letter case, and Nacos follows the tag {@code nacos.dataId}. */
+/** Finds the files that a file hides from clients: Apollo ignores the letter case of files and overlays, and Nacos follows the tag {@code nacos.dataId}. */
 final class ShadowedFiles {
     private ShadowedFiles() {}
 
-    /** Completes with the file that such clients get under the name of a file that does not exist yet. */
-    static CompletableFuture<Optional<Coordinate>> find(KeyspaceClient reads, FileSnapshot created) {
-        Coordinate file = created.file();
-        ReadLevel level = ReadLevel.atLeast(created.revision());
+    /** Completes with the files that such clients may get under a file's name while that file does not exist. */
+    static CompletableFuture<List<Coordinate>> find(KeyspaceClient reads, FileSnapshot snapshot) {
+        Coordinate file = snapshot.file();
+        ReadLevel level = ReadLevel.atLeast(snapshot.revision());
         KeyRange longerNames = KeyRange.prefix(FileSettings.key(file.environment(), file.application(), file.file()));
         return reads.range(longerNames, level)
                 .thenApply(settings -> listAliased(settings, file.file()))
@@ -30,10 +29,14 @@ final class ShadowedFiles {
                         (aliased, pointers) -> pointers.stream()
                                 .filter(each -> !Pointer.decode(each).isDeleted())
                                 .map(each -> FileKeys.parse(each.key()).file())
-                                .filter(each -> !each.file().equals(file.file()))
-                                .filter(each -> aliased.contains(each.file())
-                                        || each.file().equalsIgnoreCase(file.file()))
-                                .findFirst());
+                                .filter(each -> hides(file, each, aliased))
+                                .toList());
+    }
+
+    private static boolean hides(Coordinate file, Coordinate other, Set<String> aliased) {
+        if (other.file().equals(file.file()))
+            return !other.equals(file) && other.cluster().equalsIgnoreCase(file.cluster());
+        return aliased.contains(other.file()) || other.file().equalsIgnoreCase(file.file());
     }
 
     private static Set<String> listAliased(List<KeyValue> settings, String alias) {

@@ -1,5 +1,6 @@
 package dev.attune.centre.files;
 
+import dev.attune.centre.concurrent.AsyncLoop;
 import dev.attune.centre.keyspace.ReadLevel;
 import dev.attune.centre.policies.GuardTexts;
 import dev.attune.centre.policies.PolicyFiles;
@@ -176,17 +177,14 @@ final class RolloutRules {
     /** Compares a new or deleted file with each file that it hides, one at a time. */
     private CompletableFuture<List<PolicyRollout>> findByHiddenFiles(
             FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
-        return ShadowedFiles.find(writes.keyspaceClient(), snapshot).thenCompose(files -> {
-            List<PolicyRollout> required = new ArrayList<>();
-            CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-            for (Coordinate file : files) {
-                List<Policy> active = selectPolicies(found, file.application(), file.cluster());
-                all = all.thenCompose(done -> writes.snapshot(file).thenCompose(this::readCurrent))
-                        .thenAccept(hidden -> byMostCareful(active, findChangedKeys(snapshot, hidden, content))
-                                .ifPresent(required::add));
-            }
-            return all.thenApply(done -> required);
-        });
+        return ShadowedFiles.find(writes.keyspaceClient(), snapshot)
+                .thenCompose(files -> new AsyncLoop(writes.workers()).map(files, file -> writes.snapshot(file)
+                        .thenCompose(this::readCurrent)
+                        .thenApply(hidden -> byMostCareful(
+                                selectPolicies(found, file.application(), file.cluster()),
+                                findChangedKeys(snapshot, hidden, content)))))
+                .thenApply(
+                        required -> required.stream().flatMap(Optional::stream).toList());
     }
 
     private NavigableSet<String> findChangedKeys(

@@ -2,6 +2,7 @@ package dev.attune.http;
 
 import dev.attune.model.tls.TlsIdentity;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.KeyCertOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,9 @@ final class ListenerOptions {
         server.getInitialSettings().setMaxConcurrentStreams(STREAMS_MAX).setMaxHeaderListSize(HEADER_BYTES_MAX);
         if (options.tls().isEmpty()) return server;
         return server.setSsl(true)
+                // On the event loops, a burst of handshakes would delay the heartbeats of connected clients until they
+                // reconnect too.
+                .setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true))
                 .setUseAlpn(true)
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.3", "TLSv1.2"))
                 .setSslHandshakeTimeout(10)

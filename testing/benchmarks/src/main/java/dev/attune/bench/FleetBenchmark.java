@@ -48,7 +48,7 @@ public final class FleetBenchmark implements Callable<Integer> {
     @Option(
             names = "--seconds",
             description =
-                    "The outage of a replica (600), the wait after a rolling restart (300), the time limit of tls (285), or a round of console (60).")
+                    "The outage of a replica (600), the wait after a rolling restart (300), the time limit of tls (900), or a round of console (60).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(names = "--files", description = "The number of files for console. Default: ${DEFAULT-VALUE}")
@@ -79,7 +79,7 @@ public final class FleetBenchmark implements Callable<Integer> {
                 case REPLICA -> new ReplicaOutageLoad(cluster, results).run(Duration.ofSeconds(seconds.orElse(600)));
                 case TLS ->
                     new TlsFleetLoad(cluster, results)
-                            .run(instances.orElse(10_000), Duration.ofSeconds(seconds.orElse(285)));
+                            .run(instances.orElse(10_000), Duration.ofSeconds(seconds.orElse(900)));
                 case CONSOLE ->
                     new ConsoleLoad(cluster, results, files).run(launcher, Duration.ofSeconds(seconds.orElse(60)));
                 case BALANCE ->

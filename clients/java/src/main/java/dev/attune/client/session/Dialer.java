@@ -1,5 +1,6 @@
 package dev.attune.client.session;
 
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +23,12 @@ final class Dialer {
     private static final long RECONNECT_SILENT_MILLIS = 3_000;
 
     /** The clients of a lost node spread their TLS handshakes at this rate. All at once would time out, and delay other clients' heartbeats. */
-    private static final long SPREAD_MILLIS_PER_INSTANCE = 5;
+    private static final long SPREAD_MILLIS_PER_INSTANCE = 10;
 
-    private static final long SPREAD_MILLIS_MAX = 15_000;
+    private static final long SPREAD_MILLIS_MAX = 30_000;
+
+    /** A handshake that timed out shows that the nodes cannot keep up. Prompt retries would keep them overloaded for good. */
+    private static final int SPREAD_FACTOR_AFTER_TIMEOUT = 3;
 
     private static final int AT_ONCE_MAX = 3;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -43,6 +47,8 @@ final class Dialer {
     private int nextEndpoint;
     private int failures;
     private long restUntilNanos;
+    // 0 unless this client is one of many that have lost a node.
+    private long spreadMillis;
     private long spreadUntilNanos;
     private long dialledNanos;
     private long silentMillis = SILENT_MILLIS;
@@ -72,7 +78,7 @@ final class Dialer {
     /** Dials promptly again, for a caller that waits. */
     synchronized void hurry() {
         silentMillis = SILENT_MILLIS;
-        spreadUntilNanos = nanoClock.getAsLong();
+        endSpread();
     }
 
     /** Sets the address to dial first when the current connection closes. */
@@ -120,6 +126,7 @@ final class Dialer {
         dialledNanos = now;
         opening.add(link);
         connector.connect(link.endpoint(), link).whenComplete((connection, error) -> {
+            if (error instanceof SocketTimeoutException) spread(SPREAD_FACTOR_AFTER_TIMEOUT, nanoClock.getAsLong());
             if (error != null) link.failed(error);
             else link.connected(connection);
         });
@@ -131,9 +138,9 @@ final class Dialer {
      * @param instances the number of instances that the node reported last; 0 if unknown
      */
     synchronized void lost(URI member, int instances, long now) {
-        if (instances > 0 && preferred == null && member.getScheme().equals("wss")) {
-            long spreadMillis = Math.min(SPREAD_MILLIS_MAX, instances * SPREAD_MILLIS_PER_INSTANCE);
-            spreadUntilNanos = now + random.nextLong(spreadMillis) * NANOS_PER_MILLI;
+        if (preferred == null && member.getScheme().equals("wss")) {
+            spreadMillis = Math.min(SPREAD_MILLIS_MAX, instances * SPREAD_MILLIS_PER_INSTANCE);
+            spread(1, now);
         }
         int others = endpoints.size() - 1;
         if (preferred != null) nextEndpoint = endpoints.indexOf(preferred);
@@ -141,6 +148,15 @@ final class Dialer {
         silentMillis = preferred != null ? SILENT_MILLIS : RECONNECT_SILENT_MILLIS;
         preferred = null;
         rest(now);
+    }
+
+    private synchronized void spread(int factor, long now) {
+        if (spreadMillis > 0) spreadUntilNanos = now + random.nextLong(factor * spreadMillis) * NANOS_PER_MILLI;
+    }
+
+    private void endSpread() {
+        spreadMillis = 0;
+        spreadUntilNanos = nanoClock.getAsLong();
     }
 
     /** How long until a member is to be asked; without end while one is. */
@@ -155,7 +171,7 @@ final class Dialer {
     /** A member is connected: the others are not needed. */
     synchronized void found(Link used) {
         failures = 0;
-        spreadUntilNanos = nanoClock.getAsLong();
+        endSpread();
         for (Link each : List.copyOf(opening)) if (each != used) each.close("another member answered first");
         opening.clear();
     }

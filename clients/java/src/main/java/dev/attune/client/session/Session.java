@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 public final class Session implements AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    /** The clients of a busy node ping less often, so that together they send about 1,000 pings per second. */
+    private static final long SILENCE_MILLIS_PER_INSTANCE = 3;
+
+    private static final long BUSY_SILENCE_MILLIS_MAX = 15_000;
+
     private final SessionOptions options;
     private final LongSupplier nanoClock;
     private final RandomGenerator random;
@@ -263,7 +268,13 @@ public final class Session implements AutoCloseable {
                 openOn(current, stream);
         }
         // An idle link is pinged too, because the node closes connections that carry nothing.
-        current.checkHeartbeat(now, waiting || !streams.isEmpty() ? options.silenceMillis() : options.idleMillis());
+        current.checkHeartbeat(now, waiting ? options.silenceMillis() : heartbeatTimeoutWithoutCallsMillis());
+    }
+
+    private long heartbeatTimeoutWithoutCallsMillis() {
+        if (streams.isEmpty()) return options.idleMillis();
+        long busyMillis = Math.min(BUSY_SILENCE_MILLIS_MAX, nodes.lastLoad() * SILENCE_MILLIS_PER_INSTANCE);
+        return Math.max(options.silenceMillis(), busyMillis);
     }
 
     private void repeatIfDue(Link current, Call<?> call, long now) {

@@ -96,8 +96,36 @@ final class ClientBalancingTest {
         }
         assertThat(clients).filteredOn(client -> client.session.isConnected()).hasSizeBetween(5, 40);
 
-        clients.forEach(client -> client.pass(9));
+        clients.forEach(client -> client.pass(19));
         assertThat(clients).allMatch(client -> client.session.isConnected());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, 5, 20", "10, 100, 400"})
+    void handshakesTimeOut_clientOfABusyNodeRetriesRarely(int instances, int attemptsMin, int attemptsMax) {
+        Client client = new Client("https://a:1");
+        client.report(1, "a a:1 us " + instances);
+        client.members.overloaded.add(client.members.asked.remove(0));
+        client.members.open.remove(0).receiver().closed("killed");
+        client.pass(600);
+        assertThat(client.members.asked).hasSizeBetween(attemptsMin, attemptsMax);
+
+        client.members.overloaded.clear();
+        client.pass(91);
+        assertThat(client.session.isConnected()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 3", "3000, 9", "100000, 15"})
+    void silentNode_isLeftLater_theMoreInstancesItHas(int instances, int seconds) {
+        Client client = new Client("a:1");
+        client.report(1, "a a:1 us " + instances);
+        long silentSince = client.now;
+        while (client.session.isConnected()) {
+            client.now += 500_000_000;
+            client.session.tick();
+        }
+        assertThat(Duration.ofNanos(client.now - silentSince)).hasSeconds(seconds);
     }
 
     private static List<NodeLoad> countLoads(List<Client> clients) {

@@ -5,6 +5,7 @@ import dev.attune.model.session.FrameBatch;
 import dev.attune.model.session.ServerFrame;
 import dev.attune.model.session.ServerFrameCodec;
 import dev.attune.model.wire.Encoder;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 final class Members implements Connector {
     final Set<URI> frozen = new HashSet<>();
     final Set<URI> dead = new HashSet<>();
+    final Set<URI> overloaded = new HashSet<>();
     final List<URI> asked = new ArrayList<>();
     /** Each frame that was sent, as the host and the id. */
     final List<String> sent = new ArrayList<>();
@@ -36,6 +38,7 @@ final class Members implements Connector {
     public CompletableFuture<Connection> connect(URI endpoint, Receiver receiver) {
         asked.add(endpoint);
         if (dead.contains(endpoint)) return CompletableFuture.failedFuture(new IllegalStateException("refused"));
+        if (overloaded.contains(endpoint)) return CompletableFuture.failedFuture(new SocketTimeoutException());
         if (frozen.contains(endpoint)) return new CompletableFuture<>();
         Open one = new Open(endpoint, receiver);
         open.add(one);

@@ -15,7 +15,8 @@ final class VertxStart {
                 .with(new VertxOptions()
                         .setEventLoopPoolSize(loops)
                         .setWorkerPoolSize(1)
-                        .setInternalBlockingPoolSize(2)
+                        // Runs TLS handshakes.
+                        .setInternalBlockingPoolSize(loops)
                         // Nothing is served from files or the class path, so no cache directory is made for them.
                         .setFileSystemOptions(new FileSystemOptions()
                                 .setFileCachingEnabled(false)

@@ -177,7 +177,7 @@ public final class ApplyCommand extends BaseCommand {
         if (plan.changes().size() > 1 && plan.problems().isEmpty() && !split && !check)
             throw new IllegalArgumentException(
                     "nothing was applied. The " + plan.files().size()
-                            + " files exceed one change, which holds 10,000 files and about 5 MiB. With --split they are released as "
+                            + " files exceed one change, which holds 10,000 files and at most 6 MiB. With --split they are released as "
                             + plan.changes().size() + " changes, one after another.");
         PlanExecutor executor = rollouts.createExecutor(context, source, plan);
         ImportedRules rules = new ImportedRules(source, content.files());

@@ -14,17 +14,21 @@ import dev.attune.services.policies.PolicyTexts;
 import dev.attune.store.ResultMeter;
 import dev.attune.tuning.guard.Budget;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Everything under {@link TuneKeys#all} at one revision, and how it is compared in transactions that rest on it. */
 public final class TuningSnapshot {
     private final SortedMap<Bytes, KeyValue> found = new TreeMap<>();
     private final Set<Coordinate> skipped;
+    // Null until it is first needed.
+    private @Nullable Map<PolicyId, PolicyState> decodedStates;
 
     private TuningSnapshot(List<KeyValue> all, Set<Coordinate> skipped) {
         this.skipped = skipped;
@@ -124,8 +128,13 @@ public final class TuningSnapshot {
         return find(TuneKeys.state(policy)).map(each -> PolicyState.decode(each.value()));
     }
 
-    /** The states of all policies. */
-    public Map<PolicyId, PolicyState> states() {
+    /** Returns the states of all policies. They are decoded once, because each application and each decision needs them. */
+    public synchronized Map<PolicyId, PolicyState> states() {
+        if (decodedStates == null) decodedStates = Collections.unmodifiableMap(decodeStates());
+        return decodedStates;
+    }
+
+    private Map<PolicyId, PolicyState> decodeStates() {
         Map<PolicyId, PolicyState> states = new TreeMap<>();
         found.forEach((key, each) -> {
             if (TuneKeys.states().contains(key)) states.put(TuneKeys.ofState(key), PolicyState.decode(each.value()));

@@ -23,13 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Small requests that need much memory for parsing, on a node with the default heap and the threads of a 16-core machine. It sends fewer
- * of the slowest ones unless the property {@code attune.overload} is {@code full}.
- */
+/** Small requests that need much memory for parsing, on a node with the default heap and the threads of a 16-core machine. */
 @Timeout(600)
 final class ParsingLoadIT {
-    private static final boolean FULL = "full".equals(System.getProperty("attune.overload"));
     private static final String APPS = "/api/v1/envs/prod/apps/";
     private static final String FILES = APPS + "orders/files/";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -54,12 +50,12 @@ final class ParsingLoadIT {
 
             flood(
                     api,
-                    FULL ? 12 : 4,
+                    12,
                     "PUT",
                     FILES + "s.schema.json",
                     "{\"$ref\": \"#/$defs/t0\", \"$defs\": {" + levels + "\"t30\": {}}}");
-            flood(api, FULL ? 60 : 20, "POST", FILES + "aliases.yaml/check", "a: 1");
-            flood(api, FULL ? 60 : 12, "GET", APPS + "orders/effective", "");
+            flood(api, 60, "POST", FILES + "aliases.yaml/check", "a: 1");
+            flood(api, 60, "GET", APPS + "orders/effective", "");
             flood(api, 400, "POST", FILES + "plain.properties/check", "a=1");
 
             await().atMost(TIMEOUT)

@@ -47,7 +47,7 @@ final class Dialer {
     private int nextEndpoint;
     private int failures;
     private long restUntilNanos;
-    // 0 unless this client is one of many that have lost a node.
+    // 0 unless this client is reconnecting over TLS, and knows the load of the node that it lost.
     private long spreadMillis;
     private long spreadUntilNanos;
     private long dialledNanos;

@@ -121,7 +121,7 @@ final class ClientBalancingTest {
         Client client = new Client("a:1");
         client.report(1, "a a:1 us " + instances);
         long silentSince = client.now;
-        while (client.session.isConnected()) {
+        for (int i = 0; i < 100 && client.session.isConnected(); i++) {
             client.now += 500_000_000;
             client.session.tick();
         }

@@ -5,6 +5,7 @@ import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An instance's response to a {@link Directive}. Sending it is idempotent.
@@ -18,6 +19,7 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
     public static final int REASON_MAX = 1000;
 
     private static final int NAMED_KEYS_MAX = 3;
+    private static final String ABSTAINS = "abstains: ";
 
     /** The outcome of the directive. The ordinal is the wire number. */
     public enum Kind {
@@ -47,6 +49,33 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
     /** Returns a response of this kind to {@code directive}. */
     public static Answer to(Directive directive, Kind kind, String reason) {
         return new Answer(kind, directive.rollout(), directive.step(), reason);
+    }
+
+    /**
+     * Returns the response of an instance that cannot evaluate a release, for example because it is still starting. An abstention is
+     * neither consent nor a veto. It has the kind that lets a rollout continue, because earlier nodes can decode no other.
+     *
+     * @param cause a phrase such as "it is still starting"
+     */
+    public static Answer abstain(Directive directive, String cause) {
+        Kind kind =
+                switch (directive.kind()) {
+                    case PREPARE, DRY_RUN -> Kind.ACCEPTED;
+                    case STAGE -> Kind.PREPARED;
+                    case COMMIT, RESTART, CONFIRM -> Kind.APPLIED;
+                    case ABORT, REVERT -> Kind.REVERTED;
+                };
+        return to(directive, kind, ABSTAINS + cause);
+    }
+
+    /** Returns the cause that was given to {@link #abstain}; empty for any other response. */
+    public Optional<String> findAbstention() {
+        return kind == Kind.REJECTED || kind == Kind.FAILED ? Optional.empty() : findAbstention(reason);
+    }
+
+    /** Returns the cause of an abstention, given the stored reason of a response that is not a refusal. */
+    public static Optional<String> findAbstention(String reason) {
+        return reason.startsWith(ABSTAINS) ? Optional.of(reason.substring(ABSTAINS.length())) : Optional.empty();
     }
 
     /**

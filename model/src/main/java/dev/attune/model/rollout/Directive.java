@@ -25,13 +25,20 @@ public record Directive(Kind kind, long rollout, long step, long revision, Resta
         /** Restart if that is still needed. The new process responds when it is ready and has stayed up. */
         RESTART,
         /** Confirm that the process which applied the new value is still running. */
-        CONFIRM;
+        CONFIRM,
+        /** Bind and validate a value that nobody has approved, without any side effect, and keep nothing of it. */
+        DRY_RUN;
+
+        /** Returns whether the directive comes with the proposed update. */
+        public boolean carriesUpdate() {
+            return this == PREPARE || this == DRY_RUN;
+        }
 
         /** Returns whether {@code answer} is a valid response to this directive. */
         public boolean takes(Answer.Kind answer) {
             if (answer == Answer.Kind.RESTART_NEEDED) return this == COMMIT || this == REVERT;
             return switch (this) {
-                case PREPARE -> answer == Answer.Kind.ACCEPTED || answer == Answer.Kind.REJECTED;
+                case PREPARE, DRY_RUN -> answer == Answer.Kind.ACCEPTED || answer == Answer.Kind.REJECTED;
                 case STAGE -> answer == Answer.Kind.PREPARED || answer == Answer.Kind.FAILED;
                 case COMMIT, RESTART, CONFIRM ->
                     answer == Answer.Kind.APPLIED || answer == Answer.Kind.REJECTED || answer == Answer.Kind.FAILED;

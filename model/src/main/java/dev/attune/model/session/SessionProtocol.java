@@ -41,10 +41,12 @@ public final class SessionProtocol {
     public static final String SUBPROTOCOL_KEY_STATUS = "attune.v1.status";
     /** The subprotocol that adds restarts and reports of failed starts to {@link #SUBPROTOCOL_KEY_STATUS}. */
     public static final String SUBPROTOCOL_RESTARTS = "attune.v1.restarts";
+    /** The subprotocol that adds the directive {@code DRY_RUN} to {@link #SUBPROTOCOL_RESTARTS}. */
+    public static final String SUBPROTOCOL_DRY_RUNS = "attune.v1.dry-runs";
 
     /** All subprotocols, the preferred one first. */
-    public static final List<String> SUBPROTOCOLS =
-            List.of(SUBPROTOCOL_RESTARTS, SUBPROTOCOL_KEY_STATUS, SUBPROTOCOL_AS_WRITTEN, SUBPROTOCOL);
+    public static final List<String> SUBPROTOCOLS = List.of(
+            SUBPROTOCOL_DRY_RUNS, SUBPROTOCOL_RESTARTS, SUBPROTOCOL_KEY_STATUS, SUBPROTOCOL_AS_WRITTEN, SUBPROTOCOL);
 
     /** The maximum size of a client frame. The largest file fits into one frame. */
     public static final int CLIENT_FRAME_BYTES_MAX = 3 * 1024 * 1024;
@@ -98,6 +100,11 @@ public final class SessionProtocol {
 
     /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_KEY_STATUS}. */
     public static boolean hasKeyStatus(@Nullable String subprotocol) {
-        return SUBPROTOCOL_KEY_STATUS.equals(subprotocol) || SUBPROTOCOL_RESTARTS.equals(subprotocol);
+        return SUBPROTOCOL_KEY_STATUS.equals(subprotocol) || hasRestarts(subprotocol);
+    }
+
+    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_RESTARTS}. */
+    public static boolean hasRestarts(@Nullable String subprotocol) {
+        return SUBPROTOCOL_RESTARTS.equals(subprotocol) || SUBPROTOCOL_DRY_RUNS.equals(subprotocol);
     }
 }

@@ -10,7 +10,6 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
-import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.ServerFrame;
 import dev.attune.model.wire.Decoder;
@@ -341,7 +340,7 @@ final class ConfigFeed extends Stream {
         superseded = new AtomicBoolean();
         ConfigSnapshot trial = null;
         int bytes = frame.encoded().size();
-        if (frame.directive().kind() == Directive.Kind.PREPARE) {
+        if (frame.directive().kind().carriesUpdate()) {
             ConfigUpdate update = ConfigCodec.readUpdate(new Decoder(frame.encoded()));
             Optional<String> damage = UpdateValidator.findDamage(update);
             if (damage.isPresent()) {

@@ -112,6 +112,7 @@ public final class Participation<S> {
         }
         return switch (directive.kind()) {
             case PREPARE -> prepare(talk, directive, trial);
+            case DRY_RUN -> List.of(new Act.Say<>(Answer.abstain(directive, "it has no check without side effects")));
             case STAGE -> stage(talk, directive);
             case COMMIT -> commit(talk, directive);
             case ABORT, REVERT -> undo(talk, directive);

@@ -91,7 +91,7 @@ public final class WebSocketConnector implements Connector {
             }
             if (socket.subprotocol().equals(SessionProtocol.SUBPROTOCOL_AS_WRITTEN)) receiver.takesAsWritten();
             if (SessionProtocol.hasKeyStatus(socket.subprotocol())) receiver.takesKeyStatus();
-            if (socket.subprotocol().equals(SessionProtocol.SUBPROTOCOL_RESTARTS)) receiver.takesRestarts();
+            if (SessionProtocol.hasRestarts(socket.subprotocol())) receiver.takesRestarts();
             connected.complete(new Outbound(socket));
             socket.listen();
         } catch (IOException | RuntimeException | Error e) {

@@ -6,11 +6,11 @@ import java.util.Locale;
 
 /**
  * The version of Attune whose defaults a cluster uses. A new cluster has the newest level. An upgraded cluster keeps its
- * level until an administrator raises it. Level 0 is the versions up to 26f2b12, and level 1 is 7b562636.
+ * level until an administrator raises it. Level 0 is the versions up to 26f2b12, level 1 is 7b562636, and level 2 is 1cd661d2.
  */
 public record CompatibilityLevel(int number) {
     /** The level of this version. */
-    public static final CompatibilityLevel NEWEST = new CompatibilityLevel(2);
+    public static final CompatibilityLevel NEWEST = new CompatibilityLevel(3);
 
     /** Everything that depends on the level. Code asks {@link #enables}, and never compares numbers. */
     public enum Behavior {
@@ -43,7 +43,9 @@ public record CompatibilityLevel(int number) {
         SECRETS_NAMED(
                 2,
                 "{secret} without a value keeps the stored value, and apply deletes a secret only if --delete-secret names it."),
-        FLAG_VARIANTS_CHECKED(2, "A flag whose targeting names an unknown variant is refused.");
+        FLAG_VARIANTS_CHECKED(2, "A flag whose targeting names an unknown variant is refused."),
+        SILENCE_REFUSES(3, "A checked write is refused if no connected instance of an application votes on it."),
+        ;
 
         private final int since;
         private final String description;

@@ -428,7 +428,7 @@ final class ServerSession implements ClientFrame.Handler {
             waiting.resize(criteria.estimateBytes());
             SessionInstance one = new SessionInstance(spec, entry, waiting);
             present.put(frame.id(), one);
-            boolean knowsRestarts = SessionProtocol.SUBPROTOCOL_RESTARTS.equals(socket.subProtocol());
+            boolean knowsRestarts = SessionProtocol.hasRestarts(socket.subProtocol());
             Runnable start = () -> one.start(wanted, feed, voters, knowsRestarts);
             if (throttle.admit(one, frame.resumeAfterRevision() > 0, () -> loop.runOnContext(go -> start.run())))
                 start.run();

@@ -29,10 +29,12 @@ public enum ClusterFeature {
     COMPATIBILITY_LEVEL(2, "Another compatibility level"),
     EMERGENCY_GRANTS(2, "The permission emergency"),
     CANARY_CHANGES(2, "A change with a canary rule"),
-    REPEATED_KEYS(2, "A YAML key that is both dotted and nested");
+    REPEATED_KEYS(2, "A YAML key that is both dotted and nested"),
+    VOTE_QUERIES(3, "A vote outside a rollout"),
+    ;
 
     /** The level of this version. The first feature that is added after a release raises it. A member that announces none has level 0. */
-    public static final int SUPPORTED_LEVEL = 2;
+    public static final int SUPPORTED_LEVEL = 3;
 
     private final int level;
     private final String subject;

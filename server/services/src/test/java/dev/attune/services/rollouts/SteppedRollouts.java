@@ -87,7 +87,7 @@ public final class SteppedRollouts {
             if (asked.isEmpty()) continue;
             InstanceState state =
                     switch (asked.get()) {
-                        case PREPARE -> InstanceState.ACCEPTED;
+                        case PREPARE, DRY_RUN -> InstanceState.ACCEPTED;
                         case STAGE -> InstanceState.PREPARED;
                         case COMMIT, RESTART, CONFIRM -> InstanceState.APPLIED;
                         case ABORT, REVERT -> InstanceState.REVERTED;

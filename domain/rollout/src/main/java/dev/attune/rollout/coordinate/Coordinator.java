@@ -145,7 +145,8 @@ public final class Coordinator {
 
             @Override
             public Transition checked(Strategy.Checked checked) {
-                return new Transition.Move(counted(rollout).movedTo(Phase.CAN_COMMIT, "", now), List.of(), true);
+                Phase next = checked.published() ? Phase.DO_COMMIT : Phase.CAN_COMMIT;
+                return new Transition.Move(counted(rollout).movedTo(next, "", now), List.of(), true);
             }
         }));
     }
@@ -347,14 +348,14 @@ public final class Coordinator {
         return new Transition.Move(next, pointers, true);
     }
 
-    /** The way back: nobody has used the release before the switch, so nothing but what is held is to be undone. */
-    private static Transition back(Rollout rollout, String why, long now) {
+    /** Returns the transition that aborts a rollout, or rolls it back if an instance may have used the release. */
+    public static Transition back(Rollout rollout, String why, long now) {
         RolloutRecord record = counted(rollout);
-        boolean used = record.phase() == Phase.STAGE || record.phase() == Phase.DO_COMMIT;
+        boolean everyones = record.phase() == Phase.DO_COMMIT || record.plan().isPublished();
+        boolean used = everyones || record.phase() == Phase.STAGE;
         if (record.phase() == Phase.QUEUED || record.plan().onlyRestarts())
             return move(record.movedTo(Phase.ABORTED, why, now), List.of());
         if (!used) return move(record.movedTo(Phase.ABORTING, why, now), List.of());
-        boolean everyones = record.phase() == Phase.DO_COMMIT;
         List<PointerMove> pointers = new ArrayList<>();
         for (FileMove each : record.plan().files())
             pointers.add(PointerMove.ofAll(

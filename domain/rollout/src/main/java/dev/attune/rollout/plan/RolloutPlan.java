@@ -106,6 +106,11 @@ public record RolloutPlan(
         return strategy instanceof Strategy.Checked checked && checked.direct();
     }
 
+    /** Returns whether the files were switched before the rollout was stored; see {@link Strategy.Checked}. */
+    public boolean isPublished() {
+        return strategy instanceof Strategy.Checked checked && checked.published();
+    }
+
     private static void requireLength(String what, String text, int max) {
         if (text.length() > max)
             throw new IllegalArgumentException(what + ": " + text.length() + " characters (expected: <= " + max + ")");

@@ -126,8 +126,16 @@ public sealed interface Strategy {
      *
      * @param voteMillis how long the instances have to vote
      * @param direct whether an ordinary write started the rollout. Other writes then wait for it, and it is not retained if it succeeds
+     * @param published whether the instances have voted and the files were switched before the rollout was stored. It then only
+     *     collects the reports, restarts instances, and rolls back if one of them fails
      */
-    record Checked(long voteMillis, long applyMillis, long undoMillis, boolean direct) implements Strategy {
+    record Checked(long voteMillis, long applyMillis, long undoMillis, boolean direct, boolean published)
+            implements Strategy {
+        /** Creates a strategy that starts with a vote. */
+        public Checked(long voteMillis, long applyMillis, long undoMillis, boolean direct) {
+            this(voteMillis, applyMillis, undoMillis, direct, false);
+        }
+
         public Checked {
             Deadlines.requireMillis("voteMillis", 1, voteMillis);
             Deadlines.requireMillis("applyMillis", 1, applyMillis);

@@ -38,6 +38,7 @@ public final class RolloutRecordCodec {
     private static final int IMMEDIATE = 3;
     private static final int PROGRESSIVE_OR_BACK = 4;
     private static final int CHECKED = 5;
+    private static final int CHECKED_AND_PUBLISHED = 6;
 
     private RolloutRecordCodec() {}
 
@@ -177,8 +178,9 @@ public final class RolloutRecordCodec {
                                 : Strategy.Progressive.Undecided.UNDO,
                         in.varint());
             case IMMEDIATE -> new Strategy.Immediate(in.varint(), in.varint());
-            case CHECKED -> new Strategy.Checked(in.varint(), in.varint(), in.varint(), in.bool());
-            default -> throw new MalformedException("strategy: " + kind + " (expected: 1..5)");
+            case CHECKED, CHECKED_AND_PUBLISHED ->
+                new Strategy.Checked(in.varint(), in.varint(), in.varint(), in.bool(), kind == CHECKED_AND_PUBLISHED);
+            default -> throw new MalformedException("strategy: " + kind + " (expected: 1..6)");
         };
     }
 
@@ -241,7 +243,9 @@ public final class RolloutRecordCodec {
 
         @Override
         public Encoder checked(Strategy.Checked checked) {
-            out.byteValue(CHECKED).varint(checked.voteMillis()).varint(checked.applyMillis());
+            out.byteValue(checked.published() ? CHECKED_AND_PUBLISHED : CHECKED)
+                    .varint(checked.voteMillis())
+                    .varint(checked.applyMillis());
             return out.varint(checked.undoMillis()).bool(checked.direct());
         }
     }

@@ -6,6 +6,7 @@ import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.RolloutRecordCodec;
 import org.junit.jupiter.api.Test;
 
 final class CheckedTest {
@@ -45,6 +46,34 @@ final class CheckedTest {
         scene.elapsed(VOTE_MILLIS);
 
         assertThat(scene.record().phase()).isEqualTo(Phase.ABORTED);
+    }
+
+    @Test
+    void publishedWrite_skipsTheVote_andASilentInstanceDoesNotUndoIt() {
+        Scene published = createPublished().run();
+        assertThat(published.record().phase()).isEqualTo(Phase.DO_COMMIT);
+        assertThat(published.moves()).isEmpty();
+
+        published.answer(0, InstanceState.APPLIED).elapsed(30_000);
+
+        assertThat(published.record().phase()).isEqualTo(Phase.COMMITTED);
+        assertThat(published.moves()).containsExactly("2@7→2@0", "6@7→6@0");
+    }
+
+    @Test
+    void publishedWrite_abortedBeforeItsTargetsAreStored_rollsBack() {
+        Scene published = createPublished();
+
+        published.carryOut(Coordinator.back(published.rollout(), "aborted", 2_000));
+
+        assertThat(published.record().phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(published.moves()).containsExactly("2@7→1@7", "6@7→4@7");
+        assertThat(RolloutRecordCodec.decodeRecord(RolloutRecordCodec.encode(published.record())))
+                .isEqualTo(published.record());
+    }
+
+    private static Scene createPublished() {
+        return new Scene(Samples.plan(new Strategy.Checked(VOTE_MILLIS, 30_000, 30_000, true, true)), 3);
     }
 
     @Test

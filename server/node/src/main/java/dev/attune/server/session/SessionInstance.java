@@ -5,6 +5,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.services.instances.InstanceRegistry;
+import dev.attune.services.rollouts.PriorRejections;
 import dev.attune.services.rollouts.Voters;
 import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionService;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionInstance {
     private final InstanceSpec spec;
     private final InstanceRegistry.Entry entry;
+    private final PriorRejections prior;
     // Counts the subscription while it waits for its start.
     private final Reservation waiting;
     private volatile Voters.@Nullable Seat seat;
@@ -27,6 +29,7 @@ final class SessionInstance {
         this.waiting = waiting;
         this.spec = spec;
         this.entry = entry;
+        this.prior = new PriorRejections(entry);
     }
 
     InstanceSpec spec() {
@@ -40,6 +43,7 @@ final class SessionInstance {
             boolean knowsRestarts) {
         if (closed) return;
         SubscriptionService.Subscription started = subscribe.apply(message -> {
+            prior.beforeSending(message);
             boolean taken = feed.offer(message);
             if (taken && message instanceof SharedUpdate sent) {
                 entry.offered(sent.update());
@@ -60,7 +64,7 @@ final class SessionInstance {
     /** Returns false if the node has no room for the response. */
     boolean offer(Answer answer) {
         Voters.Seat taken = seat;
-        return taken == null || taken.offer(answer);
+        return taken == null || taken.offer(prior.excuse(answer));
     }
 
     /** Passes a failed start on to the rollouts. Returns whether to store it: once, and only for an application that has files. */

@@ -1,11 +1,13 @@
 package dev.attune.services.instances;
 
 import dev.attune.access.Principal;
+import dev.attune.config.instance.InstanceRecord;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.services.subscribe.Follower;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Where connections note which instances are there and what these report. Callable from any thread; never blocks. */
@@ -39,5 +41,10 @@ public interface InstanceRegistry {
     interface Entry extends Follower {
         /** It reported. */
         void report(List<ClientFrame.FileState> states, List<String> readKeys);
+
+        /** Returns what it was sent and has reported; empty if the registry retains nothing. */
+        default Optional<InstanceRecord> status() {
+            return Optional.empty();
+        }
     }
 }

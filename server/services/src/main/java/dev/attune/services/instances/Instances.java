@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -241,6 +242,11 @@ public final class Instances implements InstanceRegistry {
         public synchronized void report(List<ClientFrame.FileState> reported, List<String> keys) {
             if (gone) return;
             update(record.withStatus(record.offered(), mergeStates(reported), mergeReadKeys(keys)));
+        }
+
+        @Override
+        public Optional<InstanceRecord> status() {
+            return Optional.of(record);
         }
 
         private Map<String, InstanceRecord.State> mergeStates(List<ClientFrame.FileState> reported) {

@@ -51,7 +51,11 @@ public final class ParticipantRoutes implements Routes {
     private final Map<String, Participant> participants = new ConcurrentHashMap<>();
 
     private record Participant(
-            String caller, InstanceSpec spec, InstanceRegistry.Entry entry, CompletableFuture<Voters.Seat> seat) {}
+            String caller,
+            InstanceSpec spec,
+            InstanceRegistry.Entry entry,
+            PriorRejections prior,
+            CompletableFuture<Voters.Seat> seat) {}
 
     public ParticipantRoutes(SubscriptionService subscriptions, InstanceRegistry instances, Voters voters) {
         this.subscriptions = subscriptions;
@@ -88,7 +92,11 @@ public final class ParticipantRoutes implements Routes {
         var subscribe = subscriptions.subscribe(caller, new SubscriptionService.Criteria(spec, files, false, 0));
         return Reply.events(stream -> {
                     InstanceRegistry.Entry entry = instances.joined(caller, spec, files, true);
-                    serve(stream, new Participant(caller.name(), spec, entry, new CompletableFuture<>()), subscribe);
+                    serve(
+                            stream,
+                            new Participant(
+                                    caller.name(), spec, entry, new PriorRejections(entry), new CompletableFuture<>()),
+                            subscribe);
                 })
                 .now();
     }
@@ -115,6 +123,7 @@ public final class ParticipantRoutes implements Routes {
     }
 
     private static boolean send(SseStream stream, Participant participant, SubscriptionMessage message) {
+        participant.prior.beforeSending(message);
         if (message instanceof SubscriptionMessage.Directed directed) {
             Directive directive = directed.directive();
             SharedUpdate update = directed.update();
@@ -144,7 +153,7 @@ public final class ParticipantRoutes implements Routes {
                     "session: not open on this node for this token. Open the event stream again and post to the same node.");
         if (!states.isEmpty()) participant.entry.report(states, List.of());
         return participant.seat.thenApply(seat -> {
-            if (answer.isPresent() && !seat.offer(answer.get()))
+            if (answer.isPresent() && !seat.offer(participant.prior.excuse(answer.get())))
                 throw new AttuneException(
                         ErrorCode.OVERLOADED,
                         "Too many responses of this instance are waiting, and this node's memory for rollouts is in use.");

@@ -188,9 +188,10 @@ final class RolloutController {
             String reason = String.valueOf(host.memory().rollouts().refusal().getMessage());
             if (first) LOG.warn("event=rollout-awaits-memory rollout={} instances={}", record.number(), targets.size());
             if (waitedMillis < FleetCensus.DEADLINE_MILLIS) return;
-            RolloutRecord aborting =
-                    record.movedTo(Phase.ABORTING, reason, host.clock().millis());
-            carryOut(rollout.copy(), new Transition.Move(aborting, List.of(), false), one);
+            carryOut(
+                    rollout.copy(),
+                    Coordinator.back(rollout, reason, host.clock().millis()),
+                    one);
         }
     }
 

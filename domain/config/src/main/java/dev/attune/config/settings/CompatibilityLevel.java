@@ -45,6 +45,8 @@ public record CompatibilityLevel(int number) {
                 "{secret} without a value keeps the stored value, and apply deletes a secret only if --delete-secret names it."),
         FLAG_VARIANTS_CHECKED(2, "A flag whose targeting names an unknown variant is refused."),
         SILENCE_REFUSES(3, "A checked write is refused if no connected instance of an application votes on it."),
+        OLD_ROLLBACKS_GATED(
+                3, "A rollback further than the previous release needs approvals, and is refused in a freeze."),
         ;
 
         private final int since;

@@ -259,7 +259,7 @@ final class ChangeReleases {
                             new Batch(
                                     items,
                                     new ReleaseMetadata(who, why, now, ReleaseMetadata.ANY_BASE),
-                                    Clearance.FULL))
+                                    Clearance.UNDO))
                     .toWrites();
             Change undo = new Change(
                     undoId, ChangeState.RELEASED, who, why, now, edits, List.of(), 0, "", toResults(planned));

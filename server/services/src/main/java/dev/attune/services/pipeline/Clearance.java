@@ -8,7 +8,9 @@ public enum Clearance {
     ROLLOUT(false, true),
     /** A change that has its approvals and was checked against freezes. */
     APPROVED(true, false),
-    /** An approved change with a strategy, the rollback of a change, a decision of a tuning policy, or a dry run. */
+    /** The rollback of a change. Its deletions undo the creation of files. */
+    UNDO(false, true),
+    /** An approved change with a strategy, a decision of a tuning policy, or a dry run. */
     FULL(true, true);
 
     private final boolean approved;

@@ -23,16 +23,12 @@ import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.memory.NodeLimits;
-import dev.attune.services.outcomes.ReleaseOutcome;
-import dev.attune.services.outcomes.ReleaseOutcomes;
-import dev.attune.services.outcomes.RolloutIndexCache;
+import dev.attune.services.pipeline.Plan.Direction;
 import dev.attune.services.pipeline.Plan.Exposure;
 import dev.attune.services.pipeline.Plan.PlannedEdit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -45,17 +41,18 @@ final class EditValidator {
 
     private final KeyspaceClient store;
     private final ContentChecker checker;
-    private final RolloutIndexCache rollouts = new RolloutIndexCache();
+    private final RollbackHistory history;
 
     EditValidator(KeyspaceClient store, ContentChecker checker) {
         this.store = store;
         this.checker = checker;
+        this.history = new RollbackHistory(store);
     }
 
     /** Fails with the reason why the edit cannot be released. */
     PlannedEdit validate(ResolvedEdit resolved, Clearance clearance, PendingFiles pending, Importers importers) {
         FileEdit edit = resolved.edit();
-        if (edit instanceof FileEdit.Delete delete) return validateDeletion(resolved, delete, importers);
+        if (edit instanceof FileEdit.Delete delete) return validateDeletion(resolved, delete, clearance, importers);
         if (edit instanceof FileEdit.RollBack back) return validateRollback(resolved, back, clearance);
         if (edit instanceof FileEdit.SetCanaryAudience set)
             return validateAudience(resolved, set.ruleName(), set.rule());
@@ -95,12 +92,13 @@ final class EditValidator {
             return new PlannedEdit(
                     resolved,
                     exposures,
+                    Direction.FORWARD,
                     bound.bindings(),
                     metadata ->
                             PLANNER.gray(snapshot.file(), snapshot.pointer(), content, canary.rule(), bound, metadata));
         }
         boolean current = isCurrent(snapshot, content, bound);
-        return new PlannedEdit(resolved, exposures, bound.bindings(), metadata -> {
+        return new PlannedEdit(resolved, exposures, Direction.FORWARD, bound.bindings(), metadata -> {
             FilePlan plan = PLANNER.publish(snapshot.file(), snapshot.pointer(), content, bound, metadata);
             return current ? new FilePlan.Unchanged(snapshot.current()) : plan;
         });
@@ -128,22 +126,30 @@ final class EditValidator {
         return changes ? bound.withFormatChange() : bound;
     }
 
-    private static PlannedEdit validateDeletion(ResolvedEdit resolved, FileEdit.Delete delete, Importers importers) {
+    private static PlannedEdit validateDeletion(
+            ResolvedEdit resolved, FileEdit.Delete delete, Clearance clearance, Importers importers) {
         FileSnapshot snapshot = resolved.snapshot();
         if (!delete.force()) importers.requireNone(snapshot);
-        return withoutContent(
+        boolean undo = clearance == Clearance.UNDO;
+        return new PlannedEdit(
                 resolved,
-                List.of(new Exposure(snapshot.format(), null, "")),
+                undo ? List.of() : List.of(new Exposure(snapshot.format(), null, "")),
+                undo ? Direction.UNDO : Direction.FORWARD,
+                ReferenceResolver.Bindings.NONE,
                 metadata -> PLANNER.delete(snapshot.file(), snapshot.pointer(), unchanged(snapshot), metadata));
     }
 
     private PlannedEdit validateRollback(ResolvedEdit resolved, FileEdit.RollBack back, Clearance clearance) {
         FileSnapshot snapshot = resolved.snapshot();
+        StoredRelease target = snapshot.readRelease(back.release());
+        Direction direction = history.findDirection(snapshot, target, clearance);
         List<Exposure> exposures = new ArrayList<>();
-        TxnAttachments checked = checkReturn(snapshot, snapshot.readRelease(back.release()), clearance, "", exposures);
-        return withoutContent(
+        TxnAttachments checked = checkReturn(snapshot, target, direction != Direction.FORWARD, "", exposures);
+        return new PlannedEdit(
                 resolved,
                 exposures,
+                direction,
+                ReferenceResolver.Bindings.NONE,
                 metadata -> PLANNER.rollback(
                         snapshot.file(),
                         snapshot.pointer().orElseThrow(),
@@ -154,12 +160,8 @@ final class EditValidator {
 
     /** Checks a stored release that is to become current. One that never was current counts as a new content. */
     private TxnAttachments checkReturn(
-            FileSnapshot snapshot,
-            StoredRelease stored,
-            Clearance clearance,
-            String context,
-            List<Exposure> exposures) {
-        if (!wasCurrent(snapshot, stored, clearance))
+            FileSnapshot snapshot, StoredRelease stored, boolean wasCurrent, String context, List<Exposure> exposures) {
+        if (!wasCurrent)
             return checkAsNew(
                     snapshot,
                     stored,
@@ -194,24 +196,6 @@ final class EditValidator {
         } catch (AttuneException e) {
             throw Exposure.explain(context, e);
         }
-    }
-
-    private boolean wasCurrent(FileSnapshot snapshot, StoredRelease stored, Clearance clearance) {
-        long number = stored.release().number();
-        Pointer pointer = snapshot.pointer().orElseThrow();
-        // The rollback of a change returns to the parents of the current releases, which spares a search of all
-        // rollouts for each file.
-        if (clearance == Clearance.FULL
-                && number
-                        == (pointer.isDeleted()
-                                ? pointer.latest()
-                                : snapshot.readRelease(pointer.stable())
-                                        .release()
-                                        .parent())) return true;
-        Map<Long, ReleaseOutcome> outcomes = new ReleaseOutcomes(snapshot.file(), pointer)
-                .add(stored)
-                .resolve(store, snapshot.view().level(), rollouts);
-        return Objects.requireNonNull(outcomes.get(number)).wasCurrent();
     }
 
     private PlannedEdit validateCanaryRelease(ResolvedEdit resolved, FileEdit.ReleaseCanary edit) {
@@ -260,7 +244,8 @@ final class EditValidator {
                 if (later.release() == rule.release() || !mayOverlap(rule.audience(), later.audience())) continue;
                 String context = "Instances of rule " + name + " may get the release of rule " + later.name()
                         + " instead; remove that rule first. ";
-                checkReturn(snapshot, snapshot.readRelease(later.release()), Clearance.NONE, context, exposures);
+                StoredRelease stored = snapshot.readRelease(later.release());
+                checkReturn(snapshot, stored, history.wasCurrent(snapshot, stored), context, exposures);
             }
         }
         if (wanted == null)
@@ -295,7 +280,7 @@ final class EditValidator {
 
     private static PlannedEdit withoutContent(
             ResolvedEdit resolved, List<Exposure> exposures, Function<ReleaseMetadata, FilePlan> write) {
-        return new PlannedEdit(resolved, exposures, ReferenceResolver.Bindings.NONE, write);
+        return new PlannedEdit(resolved, exposures, Direction.FORWARD, ReferenceResolver.Bindings.NONE, write);
     }
 
     private static TxnAttachments unchanged(FileSnapshot snapshot) {

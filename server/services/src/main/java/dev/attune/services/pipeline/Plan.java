@@ -26,16 +26,27 @@ record Plan(Batch batch, List<PlannedEdit> files, List<Compare> conditions, Map<
      * A validated edit.
      *
      * @param exposures what instances would get that they have not had before; none for a rollback
+     * @param direction whether the edit returns to what instances had
      * @param write builds the transaction of the file, which depends on the rollout that delivers it
      */
     record PlannedEdit(
             ResolvedEdit resolved,
             List<Exposure> exposures,
+            Direction direction,
             ReferenceResolver.Bindings bindings,
             Function<ReleaseMetadata, FilePlan> write) {
         FileSnapshot snapshot() {
             return resolved.snapshot();
         }
+    }
+
+    /** Where an edit leads, compared with the releases that were current. */
+    enum Direction {
+        FORWARD,
+        /** Back to the state before the last release. */
+        UNDO,
+        /** Back to an older release. */
+        FURTHER_BACK
     }
 
     /**

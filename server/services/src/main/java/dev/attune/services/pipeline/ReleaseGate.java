@@ -7,6 +7,7 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -26,16 +27,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a valid plan may be released now: it enforces freezes, approvals and rollout policies. Only this class can create an
  * {@link AdmittedPlan}, and only such a plan yields writes. Thread-safe; blocks.
  */
 public final class ReleaseGate {
+    private static final int WARNINGS_MAX = 5;
+
     private final RolloutRules rules;
     private final Audit audit;
+    private final Supplier<CompatibilityLevel> level;
 
-    ReleaseGate(RolloutRules rules, Audit audit) {
+    ReleaseGate(RolloutRules rules, Audit audit, Supplier<CompatibilityLevel> level) {
+        this.level = level;
         this.audit = audit;
         this.rules = rules;
     }
@@ -47,7 +54,10 @@ public final class ReleaseGate {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "An emergency release needs a reason (expected: a message, as with -m)");
+        List<String> warnings = new ArrayList<>();
         for (Plan.PlannedEdit file : plan.files()) {
+            if (file.direction() == Plan.Direction.FURTHER_BACK)
+                checkOldRollback(plan.batch(), file.resolved()).ifPresent(warnings::add);
             for (Plan.Exposure each : file.exposures()) {
                 try {
                     check(plan.batch(), file.resolved(), each);
@@ -56,15 +66,33 @@ public final class ReleaseGate {
                 }
             }
         }
-        return new AdmittedPlan(plan);
+        return new AdmittedPlan(plan, warnings);
+    }
+
+    /** Returns a warning if only the compatibility level lets the rollback pass. */
+    private Optional<String> checkOldRollback(Batch batch, ResolvedEdit edit) {
+        try {
+            requireOpenEnvironment(batch, edit);
+            return Optional.empty();
+        } catch (AttuneException e) {
+            if (level.get().enables(CompatibilityLevel.Behavior.OLD_ROLLBACKS_GATED))
+                throw batch.describe(
+                        edit.file(), Plan.Exposure.explain("This rollback undoes more than the last release: ", e));
+            return Optional.of(
+                    "This rollback of " + edit.file()
+                            + " undoes more than the last release. From compatibility level 3, approvals and freezes apply to that.");
+        }
+    }
+
+    private static void requireOpenEnvironment(Batch batch, ResolvedEdit edit) {
+        if (batch.clearance().isApproved() || batch.metadata().has(Exemption.EMERGENCY)) return;
+        edit.snapshot().environment().requireNotFrozen(batch.metadata().timeMillis());
+        requireNoApprovals(edit);
     }
 
     private void check(Batch batch, ResolvedEdit edit, Plan.Exposure exposure) {
         FileSnapshot snapshot = edit.snapshot();
-        if (!batch.clearance().isApproved() && !batch.metadata().has(Exemption.EMERGENCY)) {
-            snapshot.environment().requireNotFrozen(batch.metadata().timeMillis());
-            requireNoApprovals(edit);
-        }
+        requireOpenEnvironment(batch, edit);
         if (!batch.clearance().hasStrategy()) {
             rules.forAuthor(batch.metadata())
                     .find(snapshot, exposure.format(), exposure.content())
@@ -131,8 +159,26 @@ public final class ReleaseGate {
     public final class AdmittedPlan {
         private final Plan plan;
 
-        private AdmittedPlan(Plan plan) {
+        private final List<String> warnings;
+
+        private AdmittedPlan(Plan plan, List<String> warnings) {
             this.plan = plan;
+            this.warnings = warnings;
+        }
+
+        /** Returns whether the write is an emergency release, or only undoes the last release of each of its files. */
+        public boolean isUrgent() {
+            return metadata().has(Exemption.EMERGENCY)
+                    || plan.files().stream().allMatch(each -> each.direction() == Plan.Direction.UNDO);
+        }
+
+        /** Returns what the author of a rollback must know, such as the secrets that it changes. */
+        public Optional<String> describeRollback() {
+            return Stream.concat(
+                            warnings.stream(),
+                            plan.files().stream().flatMap(each -> RollbackSecrets.describe(each.resolved()).stream()))
+                    .limit(WARNINGS_MAX)
+                    .reduce((one, other) -> one + " " + other);
         }
 
         /** Returns the most careful of the rollout policies that name a changed key. */

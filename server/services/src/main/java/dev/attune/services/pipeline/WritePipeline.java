@@ -85,7 +85,7 @@ public final class WritePipeline {
         this.parser = new ContentParser(secrets, store::compatibilityLevel);
         this.declared = new DeclaredValues(store, policies);
         this.validator = new EditValidator(store, checker);
-        this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit);
+        this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit, store::compatibilityLevel);
     }
 
     /**

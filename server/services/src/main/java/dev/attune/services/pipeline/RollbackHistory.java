@@ -1,0 +1,70 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.outcomes.ReleaseOutcome;
+import dev.attune.services.outcomes.ReleaseOutcomes;
+import dev.attune.services.outcomes.RolloutIndexCache;
+import dev.attune.services.pipeline.Plan.Direction;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Determines from the history of a file how far a rollback goes back. Thread-safe; blocks. */
+final class RollbackHistory {
+    private final KeyspaceClient store;
+    private final RolloutIndexCache rollouts = new RolloutIndexCache();
+
+    RollbackHistory(KeyspaceClient store) {
+        this.store = store;
+    }
+
+    /** Returns {@code FORWARD} for a release that was never current. */
+    Direction findDirection(FileSnapshot snapshot, StoredRelease target, Clearance clearance) {
+        Pointer pointer = snapshot.pointer().orElseThrow();
+        Optional<StoredRelease> last = findRelease(snapshot, pointer.isDeleted() ? pointer.latest() : pointer.stable());
+        // A change has recorded what it replaced, which spares a search of all rollouts for each of its files.
+        if (clearance == Clearance.UNDO
+                && (!pointer.isDeleted() || target.release().number() == pointer.latest())) return Direction.UNDO;
+        boolean undo = last.filter(each -> (!pointer.isDeleted() && hasSameValues(each, target))
+                        || findRelease(snapshot, findPrevious(snapshot, each))
+                                .filter(previous -> hasSameValues(previous, target))
+                                .isPresent())
+                .isPresent();
+        if (undo) return Direction.UNDO;
+        return wasCurrent(snapshot, target) ? Direction.FURTHER_BACK : Direction.FORWARD;
+    }
+
+    boolean wasCurrent(FileSnapshot snapshot, StoredRelease release) {
+        return findOutcome(snapshot, release).wasCurrent();
+    }
+
+    /** Returns the release that was current before the last release or deletion; 0 for none. */
+    private long findPrevious(FileSnapshot snapshot, StoredRelease last) {
+        ReleaseOutcome outcome = findOutcome(snapshot, last);
+        if (snapshot.current() > 0) return outcome.replaced();
+        return outcome.deletion() == null ? 0 : outcome.deletion().release();
+    }
+
+    private ReleaseOutcome findOutcome(FileSnapshot snapshot, StoredRelease release) {
+        return Objects.requireNonNull(
+                new ReleaseOutcomes(snapshot.file(), snapshot.pointer().orElseThrow())
+                        .add(release)
+                        .resolve(store, snapshot.view().level(), rollouts)
+                        .get(release.release().number()));
+    }
+
+    private static Optional<StoredRelease> findRelease(FileSnapshot snapshot, long number) {
+        return number == 0
+                ? Optional.empty()
+                : snapshot.view().get(FileKeys.release(snapshot.file(), number)).map(StoredRelease::decode);
+    }
+
+    private static boolean hasSameValues(StoredRelease one, StoredRelease other) {
+        return one.release().sha256().equals(other.release().sha256())
+                && one.bindings().equals(other.bindings())
+                && one.declaredFormat() == other.declaredFormat();
+    }
+}

@@ -31,6 +31,11 @@ public record TunedKey(String key, String declared, String tuned, String policy,
                 .toList();
     }
 
+    /** Returns a sentence that names both values. */
+    public String describe() {
+        return key + " is tuned to " + tuned + " by policy " + policy + "; the declared value is " + declared + ".";
+    }
+
     private boolean isDeclared(String value) {
         return declared.equals(value) || earlier.contains(value);
     }

@@ -9,9 +9,11 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.TunedKey;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,14 @@ record Plan(Batch batch, List<PlannedEdit> files, List<Compare> conditions, Map<
                     ? refusal
                     : new AttuneException(refusal.code(), context + refusal.getMessage(), refusal);
         }
+    }
+
+    /** Returns a sentence for each key whose tuned value replaces the one that the writer sent; empty if there is none. */
+    String describeTunedKeys() {
+        return files.stream()
+                .flatMap(each -> each.resolved().tuning().kept().stream())
+                .map(TunedKey::describe)
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns this plan, or fails with the reason of its first invalid edit. */

@@ -172,6 +172,8 @@ class TunedDeploymentTest {
             assertThat(result.release().text().toUtf8())
                     .isEqualTo(REPOSITORY.replace("red", color).replace("256", "150"));
             assertThat(result.tuned()).containsExactly(new TunedKey("queue.size", "256", "150", "queue", List.of()));
+            assertThat(result.tuned().get(0).describe())
+                    .isEqualTo("queue.size is tuned to 150 by policy queue; the declared value is 256.");
             assertThat(nextRefusal()).isNotEqualTo("PINNED");
         }
     }

@@ -12,6 +12,7 @@ export const VERBS = [
   "rollback",
   "admin",
   "emergency",
+  "observe",
 ] as const;
 
 export type Verb = (typeof VERBS)[number];

@@ -385,6 +385,7 @@ export const en = {
     rollback: "rollback",
     admin: "admin",
     emergency: "emergency",
+    observe: "observe",
   },
   rawKeys: "Raw keys",
   grantsLabel: "Permissions on environment / application / file or overlay/file (* matches any text)",

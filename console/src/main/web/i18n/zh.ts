@@ -381,6 +381,7 @@ export const zh: Words = {
     rollback: "回滚",
     admin: "管理",
     emergency: "紧急发布",
+    observe: "仅观察",
   },
   rawKeys: "原始键",
   grantsLabel: "权限：环境 / 应用 / 文件，或“集群/文件”（* 匹配任意文本）",

@@ -115,8 +115,8 @@ public final class AttuneClient implements AutoCloseable {
     }
 
     /**
-     * Subscribes like {@link #config}, but for a tool that only displays the configuration. Such an observer does not
-     * vote in rollouts, and the server never reports that it has applied a release.
+     * Subscribes like {@link #config}, but as an observer, such as a dashboard or a developer's laptop. An observer
+     * gets every update and is listed, but it never votes, nobody waits for it, and it reports nothing.
      */
     public Config observe(InstanceSpec instance, String... files) {
         return configs.observe(instance, Arrays.asList(files));

@@ -18,7 +18,7 @@ public record FilePermissions(List<Grant> grants) {
     private static final FilePermissions PUBLISHER = new FilePermissions(List.of(Grant.everywhere(
             EnumSet.of(Verb.READ, Verb.REPORT, Verb.EDIT, Verb.RELEASE, Verb.APPROVE, Verb.ROLLBACK))));
     private static final FilePermissions ADMIN =
-            new FilePermissions(List.of(Grant.everywhere(EnumSet.allOf(Verb.class))));
+            new FilePermissions(List.of(Grant.everywhere(EnumSet.complementOf(EnumSet.of(Verb.OBSERVE)))));
 
     public FilePermissions {
         grants = List.copyOf(grants);
@@ -79,6 +79,11 @@ public record FilePermissions(List<Grant> grants) {
                         && grants.stream()
                                 .anyMatch(each -> each.coversInSomeOverlay(environment, application, file)
                                         && each.includes(verb)));
+    }
+
+    /** Returns whether the holder's instances of an application only observe, whatever else the holder may do. */
+    public boolean onlyObserves(String environment, String application) {
+        return allows(Verb.OBSERVE, environment, application, "");
     }
 
     /** Whether anything in the environment may be seen. */

@@ -29,7 +29,8 @@ public record Grant(String environment, String application, String file, Set<Ver
     }
 
     boolean includes(Verb verb) {
-        if (verbs.contains(verb) || (verbs.contains(Verb.ADMIN) && verb != Verb.EMERGENCY)) return true;
+        if (verbs.contains(verb)) return true;
+        if (verbs.contains(Verb.ADMIN) && verb != Verb.EMERGENCY && verb != Verb.OBSERVE) return true;
         return verb == Verb.READ && verbs.stream().anyMatch(each -> each != Verb.READ_SECRET && each != Verb.REPORT);
     }
 

@@ -23,7 +23,9 @@ public enum Verb {
     /** Everything but {@link #EMERGENCY}, and the rules of an environment. */
     ADMIN,
     /** Release past approvals and freezes. Only the administrator role has it without a grant; {@link #ADMIN} does not include it. */
-    EMERGENCY;
+    EMERGENCY,
+    /** Like {@link #READ}, but an instance with this verb only observes: it has no vote. No other verb and no role includes it. */
+    OBSERVE;
 
     /** The word of the API. */
     public String word() {
@@ -35,6 +37,6 @@ public enum Verb {
         for (Verb verb : values()) if (verb.word().equals(word)) return verb;
         throw new AttuneException(
                 ErrorCode.INVALID_ARGUMENT,
-                "verb: unknown (expected: read, read-secret, report, edit, release, approve, rollback, admin or emergency)");
+                "verb: unknown (expected: read, read-secret, report, edit, release, approve, rollback, admin, emergency or observe)");
     }
 }

@@ -20,6 +20,7 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
 
     private static final int NAMED_KEYS_MAX = 3;
     private static final String ABSTAINS = "abstains: ";
+    private static final String BASELINE = "before the restart: ";
 
     /** The outcome of the directive. The ordinal is the wire number. */
     public enum Kind {
@@ -76,6 +77,19 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
     /** Returns the cause of an abstention, given the stored reason of a response that is not a refusal. */
     public static Optional<String> findAbstention(String reason) {
         return reason.startsWith(ABSTAINS) ? Optional.of(reason.substring(ABSTAINS.length())) : Optional.empty();
+    }
+
+    /**
+     * Returns the response of an instance that needs a restart. The rollout stores its health, and passes it to the next process as
+     * {@link Directive#baseline}, because that process may have a new file system.
+     */
+    public static Answer needRestart(Directive directive, String health) {
+        return to(directive, Kind.RESTART_NEEDED, health.isEmpty() ? "" : BASELINE + health);
+    }
+
+    /** Returns the health that was given to {@link #needRestart}, given a stored reason; empty for any other reason. */
+    public static Optional<String> findBaseline(String reason) {
+        return reason.startsWith(BASELINE) ? Optional.of(reason.substring(BASELINE.length())) : Optional.empty();
     }
 
     /**

@@ -8,8 +8,9 @@ package dev.attune.model.rollout;
  * @param step the step of the rollout record; a response that names another step is refused (R6)
  * @param revision the store revision at which the rollout reached that step
  * @param restarts which instances may respond that they need a restart
+ * @param baseline for {@link Kind#RESTART}, the health that the instance reported before it stopped; otherwise empty
  */
-public record Directive(Kind kind, long rollout, long step, long revision, RestartScope restarts) {
+public record Directive(Kind kind, long rollout, long step, long revision, RestartScope restarts, String baseline) {
     /** The requested action. The ordinal is the wire number. */
     public enum Kind {
         /** Validate the new value without using it. */
@@ -51,6 +52,16 @@ public record Directive(Kind kind, long rollout, long step, long revision, Resta
         requirePositive("rollout", rollout);
         requirePositive("step", step);
         requirePositive("revision", revision);
+    }
+
+    /** Creates a directive without a baseline. */
+    public Directive(Kind kind, long rollout, long step, long revision, RestartScope restarts) {
+        this(kind, rollout, step, revision, restarts, "");
+    }
+
+    /** Returns this directive with a baseline. Only {@link Kind#RESTART} carries one. */
+    public Directive withBaseline(String health) {
+        return kind == Kind.RESTART ? new Directive(kind, rollout, step, revision, restarts, health) : this;
     }
 
     /** Creates a directive of a rollout that restarts no instance. */

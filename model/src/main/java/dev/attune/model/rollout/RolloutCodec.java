@@ -16,10 +16,12 @@ public final class RolloutCodec {
     private RolloutCodec() {}
 
     public static Encoder write(Encoder out, Directive directive) {
-        return out.byteValue(directive.kind().ordinal() | (directive.restarts().ordinal() << KIND_BITS))
+        out.byteValue(directive.kind().ordinal() | (directive.restarts().ordinal() << KIND_BITS))
                 .varint(directive.rollout())
                 .varint(directive.step())
                 .varint(directive.revision());
+        // Earlier clients ignore what follows a directive that carries no update.
+        return directive.baseline().isEmpty() ? out : out.text(directive.baseline());
     }
 
     public static Directive readDirective(Decoder in) {
@@ -29,8 +31,9 @@ public final class RolloutCodec {
         if (kind >= Directive.Kind.values().length || scope >= RestartScope.values().length)
             throw new MalformedException("directive: " + head + " (expected: a known kind and restart scope)");
         try {
-            return new Directive(
+            Directive read = new Directive(
                     Directive.Kind.values()[kind], in.varint(), in.varint(), in.varint(), RestartScope.values()[scope]);
+            return read.kind() == Directive.Kind.RESTART && in.remaining() > 0 ? read.withBaseline(in.text()) : read;
         } catch (IllegalArgumentException e) {
             throw new MalformedException(String.valueOf(e.getMessage()), e);
         }

@@ -41,7 +41,7 @@ public final class SessionProtocol {
     public static final String SUBPROTOCOL_KEY_STATUS = "attune.v1.status";
     /** The subprotocol that adds restarts and reports of failed starts to {@link #SUBPROTOCOL_KEY_STATUS}. */
     public static final String SUBPROTOCOL_RESTARTS = "attune.v1.restarts";
-    /** The subprotocol that adds the directive {@code DRY_RUN} to {@link #SUBPROTOCOL_RESTARTS}. */
+    /** The subprotocol that adds the directive {@code DRY_RUN} and the baselines of restarts to {@link #SUBPROTOCOL_RESTARTS}. */
     public static final String SUBPROTOCOL_DRY_RUNS = "attune.v1.dry-runs";
 
     /** All subprotocols, the preferred one first. */

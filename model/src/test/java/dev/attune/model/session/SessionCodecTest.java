@@ -87,6 +87,8 @@ class SessionCodecTest {
                 new ServerFrame.Config(4, Bytes.utf8("c")),
                 new ServerFrame.Released(5, 10, true, release),
                 new ServerFrame.Directed(6, new Directive(Directive.Kind.PREPARE, 7, 3, 41), Bytes.utf8("update")),
+                new ServerFrame.Directed(
+                        6, new Directive(Directive.Kind.RESTART, 7, 4, 42).withBaseline("healthy"), Bytes.EMPTY),
                 new ServerFrame.Directed(6, new Directive(Directive.Kind.COMMIT, 7, 4, 42), Bytes.EMPTY));
     }
 

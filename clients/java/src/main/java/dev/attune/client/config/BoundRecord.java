@@ -23,30 +23,33 @@ public abstract sealed class BoundRecord<T> implements AutoCloseable permits Bou
         this.prefix = prefix;
         this.type = type;
         // Guarded first: what is put in force from here on was checked.
-        this.guard = config.guard(this::check);
+        this.guard = config.guard(change -> check(change, true), change -> check(change, false));
         try {
-            this.made = make(config.current());
+            this.made = make(config.current(), true);
         } catch (RuntimeException e) {
             guard.close();
             throw e;
         }
     }
 
-    private Made<T> make(ConfigSnapshot snapshot) {
+    /** @param recording whether the keys count as used, which those of a dry run do not */
+    private Made<T> make(ConfigSnapshot snapshot, boolean recording) {
         // A masked key must not pass for a missing key, which would get its default.
         if (!prefix.isEmpty())
             for (String key : snapshot.maskedKeys()) if (key.startsWith(prefix + ".")) snapshot.read(key);
         RecordBinder binder = new RecordBinder(snapshot.keys());
         T value = binder.bind(prefix, type);
         binder.read().forEach(snapshot::read);
-        config.markUsed(binder.read());
-        config.markFollowed(binder.read());
+        if (recording) {
+            config.markUsed(binder.read());
+            config.markFollowed(binder.read());
+        }
         return new Made<>(snapshot, value);
     }
 
-    private Optional<String> check(ConfigChange change) {
+    private Optional<String> check(ConfigChange change, boolean recording) {
         // Binds once, so that an invalid value fails here.
-        make(change.after());
+        make(change.after(), recording);
         return Optional.empty();
     }
 
@@ -56,7 +59,7 @@ public abstract sealed class BoundRecord<T> implements AutoCloseable permits Bou
         Made<T> last = made;
         if (last.snapshot.equals(now)) return last.value;
         try {
-            Made<T> next = make(now);
+            Made<T> next = make(now, true);
             made = next;
             return next.value;
         } catch (AttuneException e) {

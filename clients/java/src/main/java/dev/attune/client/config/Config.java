@@ -103,7 +103,7 @@ public final class Config implements AutoCloseable {
         return Duration.ofNanos(feed.staleNanos());
     }
 
-    /** Returns the most recently rejected update, or empty once a later update has been accepted. */
+    /** Returns the most recently rejected update, or empty once all published values are in use again. */
     public Optional<RejectedUpdate> rejectedUpdate() {
         return Optional.ofNullable(feed.vetoed());
     }
@@ -143,7 +143,12 @@ public final class Config implements AutoCloseable {
      * @param shutdown stops taking traffic, shuts down gracefully and exits; called at most once, on a thread of its own
      */
     public void onRestart(Duration minUptime, Runnable shutdown) {
-        feed.onRestart(minUptime, shutdown);
+        feed.onRestart(minUptime, shutdown, null);
+    }
+
+    /** Like {@link #onRestart(Duration, Runnable)}, but after {@code minUptime} a restart must also pass {@code check}. */
+    public void onRestart(Duration minUptime, Runnable shutdown, RestartCheck check) {
+        feed.onRestart(minUptime, shutdown, check);
     }
 
     /** Returns, during validation, whether the change belongs to a rollout that restarts this instance if a key is not live. */
@@ -346,6 +351,18 @@ public final class Config implements AutoCloseable {
         return feed.guard(guard);
     }
 
+    /**
+     * Registers a validator like {@link #guard}, and declares that it has no side effects: it opens no connection, runs no command and
+     * keeps nothing. Only such a validator also votes on dry runs, whose content nobody has approved.
+     */
+    public Registration pureGuard(ConfigGuard guard) {
+        return guard(guard, guard);
+    }
+
+    Registration guard(ConfigGuard guard, ConfigGuard forDryRuns) {
+        return feed.guard(guard, forDryRuns);
+    }
+
     /** Registers a participant that prepares and applies updates. Close the result to remove it. */
     public Registration participate(ConfigParticipant participant) {
         feed.reporter().usage().recordUntrackedAccess();
@@ -353,8 +370,8 @@ public final class Config implements AutoCloseable {
     }
 
     /**
-     * Pauses updates until you close the result. Updates that arrive during the pause are then applied in order. Use
-     * this method to keep the configuration stable until all validators are registered.
+     * Pauses updates until you close the result. Use this method to keep the configuration stable until all validators are
+     * registered. Meanwhile the instance counts as starting, and abstains from votes.
      */
     public Registration hold() {
         return feed.hold();

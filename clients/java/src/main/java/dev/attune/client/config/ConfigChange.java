@@ -64,7 +64,7 @@ public record ConfigChange(ConfigSnapshot before, ConfigSnapshot after) {
         return file == null ? null : file.keys();
     }
 
-    private static <V> Set<String> different(Map<String, V> before, Map<String, V> after) {
+    static <V> Set<String> different(Map<String, V> before, Map<String, V> after) {
         Set<String> changed = new TreeSet<>();
         before.forEach((key, value) -> {
             if (!Objects.equals(after.get(key), value)) changed.add(key);

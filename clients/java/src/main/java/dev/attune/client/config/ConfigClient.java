@@ -2,6 +2,7 @@ package dev.attune.client.config;
 
 import dev.attune.client.session.Session;
 import dev.attune.model.config.InstanceSpec;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,9 @@ public final class ConfigClient {
     /** The time after which other nodes are tried if the connected node does not respond. */
     private static final Duration HURRY = Duration.ofMillis(100);
 
+    private static final System.Logger LOG = System.getLogger(ConfigClient.class.getName());
+
+    private final AtomicBoolean warnedOfCache = new AtomicBoolean();
     private final Session session;
     private final Host host;
     private final Duration patience;
@@ -99,7 +104,12 @@ public final class ConfigClient {
                 instance,
                 List.copyOf(files),
                 new ConfigFeed.Resources(
-                        host.listeners(), host.disk(), clock, store, host.layers(), host.signalInterval()),
+                        host.listeners(),
+                        host.disk(),
+                        clock,
+                        store != null && isWritable(store) ? store : null,
+                        host.layers(),
+                        host.signalInterval()),
                 role);
         if (participant != null) {
             feed.reporter().usage().recordUntrackedAccess();
@@ -121,6 +131,22 @@ public final class ConfigClient {
             feed.useLocalCopy();
         }
         return new Config(feed, clock);
+    }
+
+    /** An offline cache that cannot be written, as on a read-only file system, is only read. */
+    private boolean isWritable(SnapshotStore store) {
+        try {
+            store.requireWritable();
+            return true;
+        } catch (IOException e) {
+            if (!warnedOfCache.getAndSet(true))
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "the offline cache in " + host.directory() + " cannot be written (" + e
+                                + "), so the next start needs a node; choose another directory with"
+                                + " attune.start.directory or snapshotDirectory");
+            return false;
+        }
     }
 
     private static boolean await(ConfigFeed feed, long begun, Duration until) throws InterruptedException {

@@ -65,6 +65,7 @@ final class ConfigFeed extends Stream {
     private volatile boolean closed;
     private final DecisionQueue decisions;
     private volatile @Nullable RejectedUpdate vetoed;
+    // The latest snapshot that was decided, unless all of it is active.
     private volatile @Nullable ConfigSnapshot rejected;
     // The latest change, if applying it failed. Only the listener thread uses it.
     private @Nullable ConfigChange failedChange;
@@ -106,8 +107,9 @@ final class ConfigFeed extends Stream {
                 restarts,
                 new RolloutPart.Subscription(
                         this::current,
+                        this::findRejected,
                         this::clusterId,
-                        answer -> session.say(this, id -> new ClientFrame.Answered(id, answer)),
+                        this::say,
                         resources.disk(),
                         resources.store()));
         if (resources.store() != null) restoreStaged(resources.store());
@@ -119,6 +121,19 @@ final class ConfigFeed extends Stream {
             SnapshotStore.Saved saved = each.saved();
             rollouts.restored(each, current.complete(saved.state(), ConfigSource.CENTRE, saved.savedMillis()));
         }
+    }
+
+    private void say(Answer answer) {
+        String reason = answer.reason();
+        // An earlier node would show a baseline as a key that is not in effect.
+        if (answer.kind() == Answer.Kind.RESTART_NEEDED && !supportsBaselines()) reason = "";
+        Answer sent = new Answer(answer.kind(), answer.rollout(), answer.step(), reason);
+        session.say(this, id -> new ClientFrame.Answered(id, sent));
+    }
+
+    /** A supervisor hands whole files to its program, so it cannot hold single keys back. */
+    private @Nullable ConfigSnapshot findRejected() {
+        return role == SubscriptionRole.SUPERVISOR ? null : rejected;
     }
 
     Reporter reporter() {
@@ -160,6 +175,10 @@ final class ConfigFeed extends Stream {
 
     Config.Registration guard(ConfigGuard guard) {
         return voting.add(guard);
+    }
+
+    Config.Registration guard(ConfigGuard guard, ConfigGuard forDryRuns) {
+        return voting.add(guard, forDryRuns);
     }
 
     Config.Registration participate(ConfigParticipant participant) {
@@ -276,10 +295,11 @@ final class ConfigFeed extends Stream {
             return;
         }
         // Without guards a state is in force at once; behind one that is still being checked it waits its turn.
-        boolean ask = (!voting.isEmpty() || voting.findMaskedKey(current, next).isPresent())
-                && !rollouts.isDecided(current, next);
+        Optional<ConfigSnapshot> decided = rollouts.findDecided(current, next);
+        boolean ask = decided.isEmpty()
+                && (!voting.isEmpty() || voting.findMaskedKey(current, next).isPresent());
         boolean check = decisions.isHeld() || ask || undecided.get() > 0;
-        Notification done = check ? null : putInForce(next);
+        Notification done = check ? null : putInForce(decided.orElse(next));
         if (check) undecided.incrementAndGet();
         superseded.set(true);
         AtomicBoolean outdated = new AtomicBoolean();
@@ -300,11 +320,9 @@ final class ConfigFeed extends Stream {
         if (role == SubscriptionRole.SUPERVISOR) answered.countDown();
     }
 
-    /** A reload is slow, so a supervisor skips to the newest update. It applies its first one, and all that it voted for. */
+    /** Validation can be slow, so an instance that is behind skips to the newest update. It applies its first one, and all that it voted for. */
     private boolean maySkip(ConfigSnapshot next) {
-        return role == SubscriptionRole.SUPERVISOR
-                && current.source() != ConfigSource.NONE
-                && !rollouts.isDecided(current, next);
+        return !voting.isEmpty() && current.source() != ConfigSource.NONE && !rollouts.isDecided(current, next);
     }
 
     /** See {@link Config#retry}. */
@@ -337,9 +355,13 @@ final class ConfigFeed extends Stream {
     }
 
     private void directed(ServerFrame.Directed frame) {
+        int bytes = frame.encoded().size();
+        if (decisions.isHeld() && rollouts.abstainWhileStarting(frame.directive())) {
+            if (bytes > 0) session.credit(this, bytes);
+            return;
+        }
         superseded = new AtomicBoolean();
         ConfigSnapshot trial = null;
-        int bytes = frame.encoded().size();
         if (frame.directive().kind().carriesUpdate()) {
             ConfigUpdate update = ConfigCodec.readUpdate(new Decoder(frame.encoded()));
             Optional<String> damage = UpdateValidator.findDamage(update);
@@ -352,6 +374,7 @@ final class ConfigFeed extends Stream {
             trial = offered.after(update, resources.clock().millis());
         }
         ConfigSnapshot wouldCome = trial;
+        rollouts.queued(frame.directive(), trial);
         decisions.execute(() -> {
             try {
                 if (!closed) rollouts.directed(frame.directive(), wouldCome);
@@ -371,8 +394,11 @@ final class ConfigFeed extends Stream {
     }
 
     private @Nullable Notification checkAndActivate(ConfigSnapshot next) {
-        String reason = rollouts.isDecided(current, next) ? "" : findObjection(next);
-        if (reason.isEmpty()) return putInForce(next);
+        Verdict verdict = rollouts.findDecided(current, next)
+                .map(decided -> new Verdict(decided, ""))
+                .orElseGet(() -> judge(next));
+        if (verdict.isAccepted()) return putInForce(verdict.state());
+        String reason = verdict.reason();
         LOG.log(System.Logger.Level.WARNING, "revision " + next.revision() + " vetoed: " + reason);
         SnapshotStore.Saved lastWorking = findLastWorking(next);
         if (lastWorking != null) {
@@ -393,11 +419,12 @@ final class ConfigFeed extends Stream {
                 next.revision(), releases, reason, resources.clock().millis());
     }
 
-    private String findObjection(ConfigSnapshot next) {
+    private Verdict judge(ConfigSnapshot next) {
         boolean mayHaveFailed = findLastWorking(next) != null
                 || (role == SubscriptionRole.SUPERVISOR && current.source() == ConfigSource.SNAPSHOT);
         Optional<String> failed = mayHaveFailed ? working.findEarlierFailure(next, clusterId()) : Optional.empty();
-        return failed.orElseGet(() -> voting.ask(new ConfigChange(current, next)));
+        return failed.map(reason -> new Verdict(next, reason))
+                .orElseGet(() -> Verdict.of(current, findRejected(), next, voting::ask));
     }
 
     /** Returns the cached state that a supervisor starts with if it rejects the first snapshot of the server. */
@@ -418,20 +445,24 @@ final class ConfigFeed extends Stream {
         long generation = reporter.usage().advance();
         current = next;
         rollouts.inForce(before, next);
-        vetoed = null;
-        rejected = null;
+        boolean whole = next.heldBack().isEmpty();
+        if (whole) vetoed = null;
+        rejected = whole ? null : next.holdBack(HeldBack.NOTHING);
         if (next.source() == ConfigSource.CENTRE) {
             if (isRestored()) {
                 listeners.resetRevisions();
                 voting.resetRevisions();
             }
-            pin = new SnapshotStore.Saved(String.valueOf(session.clusterId()), next.receivedMillis(), next.toUpdate());
+            // The offline cache stays at the last state that had no rejected value.
+            if (whole)
+                pin = new SnapshotStore.Saved(
+                        String.valueOf(session.clusterId()), next.receivedMillis(), next.toUpdate());
             if (before.source() != ConfigSource.CENTRE && next.files().isEmpty()) warnOfNothing();
             applied.incrementAndGet();
             // A supervisor counts as answered when its decision is queued, and caches only what it has applied.
             if (role != SubscriptionRole.SUPERVISOR) {
                 answered.countDown();
-                keep(pin);
+                if (whole) keep(pin);
             }
         }
         return new Notification(new ConfigChange(before, next), back, generation);
@@ -501,8 +532,12 @@ final class ConfigFeed extends Stream {
     }
 
     /** See {@link Config#onRestart}. */
-    void onRestart(Duration minUptime, Runnable shutdown) {
-        restarts.enable(minUptime, shutdown, rollouts::ready);
+    void onRestart(Duration minUptime, Runnable shutdown, @Nullable RestartCheck check) {
+        restarts.enable(minUptime, shutdown, check, this::maskValues, rollouts::ready);
+    }
+
+    private String maskValues(String message) {
+        return new ConfigChange(ConfigSnapshot.none(files, resources.layers()), current).maskValues(message);
     }
 
     boolean isRestartPlanned() {
@@ -512,9 +547,8 @@ final class ConfigFeed extends Stream {
     /** See {@link Config#reportStartFailure}. */
     boolean reportStartFailure(Throwable failure) {
         if (closed || !supportsRestarts()) return false;
-        ConfigChange everything = new ConfigChange(ConfigSnapshot.none(files, resources.layers()), current);
-        return session.submit(new StartFailureCall(
-                        instance, current, everything.maskValues(StartFailureCall.describe(failure))))
+
+        return session.submit(new StartFailureCall(instance, current, maskValues(StartFailureCall.describe(failure))))
                 .join();
     }
 

@@ -4,7 +4,8 @@ import java.util.Optional;
 
 /**
  * Validates each update before it is applied. When an update is rejected, the application keeps the previous values of
- * all files, and operators see the reason. Called on the listener thread.
+ * all files, and operators see the reason. A later update that is rejected too is validated once more without the changes
+ * of the first. Called on the listener thread.
  */
 @FunctionalInterface
 public interface ConfigGuard {

@@ -23,6 +23,15 @@ public interface ConfigParticipant {
     }
 
     /**
+     * Returns a validator for a dry run of this change, or empty to abstain, which is the default. Nobody has approved the content of a
+     * dry run, so the validator must have no side effects: it opens no connection, runs no command and keeps nothing. No other method
+     * of the participant is called for a dry run.
+     */
+    default Optional<ConfigGuard> findDryRunGuard(ConfigChange change) {
+        return Optional.empty();
+    }
+
+    /**
      * Applies the change. Reads already return the new values. An exception is reported as a failure; in an atomic
      * rollout it rolls every instance back to the previous release.
      */

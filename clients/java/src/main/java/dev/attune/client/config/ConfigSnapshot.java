@@ -27,7 +27,9 @@ public final class ConfigSnapshot {
     private final ConfigSource source;
     private final long receivedMillis;
     /** The files as they were received. */
-    private final Map<String, FileContent> received;
+    private final SortedMap<String, FileContent> received;
+
+    private final HeldBack heldBack;
 
     private final Map<String, FileContent> files;
     private final Map<String, String> keys;
@@ -39,14 +41,17 @@ public final class ConfigSnapshot {
             long revision,
             ConfigSource source,
             long receivedMillis,
-            SortedMap<String, FileContent> files,
+            SortedMap<String, FileContent> received,
             List<String> order,
-            Layers layers) {
+            Layers layers,
+            HeldBack heldBack) {
+        Map<String, FileContent> files = heldBack.applyTo(received);
+        this.heldBack = heldBack;
         this.layers = layers;
         this.revision = revision;
         this.source = source;
         this.receivedMillis = receivedMillis;
-        this.received = Collections.unmodifiableSortedMap(files);
+        this.received = received;
         this.order = order;
         Layers.Seen seen = layers.seen(merge(files, order));
         this.maskedKeys = findMaskedKeys(files, seen.keys());
@@ -118,7 +123,7 @@ public final class ConfigSnapshot {
 
     /** Returns an empty snapshot. */
     static ConfigSnapshot none(List<String> order, Layers layers) {
-        return new ConfigSnapshot(0, ConfigSource.NONE, 0, new TreeMap<>(), order, layers);
+        return new ConfigSnapshot(0, ConfigSource.NONE, 0, new TreeMap<>(), order, layers, HeldBack.NOTHING);
     }
 
     /**
@@ -129,7 +134,7 @@ public final class ConfigSnapshot {
     ConfigSnapshot complete(ConfigUpdate update, ConfigSource from, long atMillis) {
         TreeMap<String, FileContent> all = new TreeMap<>();
         for (FileContent file : update.files()) all.put(file.file(), file);
-        return new ConfigSnapshot(update.revision(), from, atMillis, all, order, layers);
+        return new ConfigSnapshot(update.revision(), from, atMillis, all, order, layers, HeldBack.NOTHING);
     }
 
     /** Returns this snapshot with an update from the server applied. */
@@ -138,10 +143,45 @@ public final class ConfigSnapshot {
         TreeMap<String, FileContent> changed = new TreeMap<>(received);
         for (FileContent file : update.files()) changed.put(file.file(), file);
         for (String gone : update.removed()) changed.remove(gone);
-        return new ConfigSnapshot(update.revision(), ConfigSource.CENTRE, nowMillis, changed, order, layers);
+        return new ConfigSnapshot(
+                update.revision(), ConfigSource.CENTRE, nowMillis, changed, order, layers, HeldBack.NOTHING);
     }
 
-    /** Returns whether both snapshots have the same releases, contents and keys, regardless of revision. */
+    /** Returns the published snapshot without these changes. */
+    ConfigSnapshot holdBack(HeldBack changes) {
+        if (changes.isEmpty() && heldBack.isEmpty()) return this;
+        return new ConfigSnapshot(revision, source, receivedMillis, received, order, layers, changes);
+    }
+
+    HeldBack heldBack() {
+        return heldBack;
+    }
+
+    /** Returns a file with its placeholders unresolved, or null if there is none. */
+    @Nullable FileContent findUnresolved(String name) {
+        HeldBack.HeldFile held = heldBack.files().get(name);
+        return held == null ? received.get(name) : held.content();
+    }
+
+    /** Returns the keys of a file whose values are not those of its text, because the application has rejected these. */
+    public List<KeptKeys> keptKeys(String file) {
+        HeldBack.HeldFile held = heldBack.files().get(file);
+        return held == null ? List.of() : held.kept();
+    }
+
+    /** Returns whether a file has a value with a placeholder that it does not have in {@code earlier}. */
+    boolean addsPlaceholderTo(ConfigSnapshot earlier) {
+        for (FileContent file : received.values()) {
+            FileContent old = earlier.received.get(file.file());
+            Map<String, String> known = old == null ? Map.of() : Objects.requireNonNullElse(old.keys(), Map.of());
+            Map<String, String> values = Objects.requireNonNullElse(file.keys(), Map.of());
+            for (Map.Entry<String, String> each : values.entrySet())
+                if (each.getValue().contains("${") && !each.getValue().equals(known.get(each.getKey()))) return true;
+        }
+        return false;
+    }
+
+    /** Returns whether both have the same published releases, contents and keys, regardless of revision and of what is held back. */
     boolean showsSameAs(ConfigSnapshot other) {
         if (other == this) return true;
         if (received.size() != other.received.size()) return false;

@@ -125,7 +125,10 @@ final class Reporter {
         Set<String> changed = change.changedFiles();
         if (!changed.isEmpty()) latestFiles = changed;
         if (!changed.isEmpty()) failing = !result.failure().isEmpty();
+        Set<String> held = change.after().heldBack().files().keySet();
         for (FileContent each : files.values()) {
+            // Its latest release is still rejected.
+            if (held.contains(each.file()) && !changed.contains(each.file())) continue;
             String reason = table.failureOf(each.file())
                     .map(failed -> "failed to apply: " + failed.detail())
                     .orElse("");
@@ -135,7 +138,7 @@ final class Reporter {
             for (String name : changed)
                 if (!files.containsKey(name)) recordKeptFile(change, name, "deletion failed: " + result.failure());
         } else {
-            settleDeletedFiles(files.keySet());
+            settleDeletedFiles(files.keySet(), held);
             running = files;
         }
         markDue();
@@ -143,10 +146,10 @@ final class Reporter {
     }
 
     /** A deleted file stays in the report only while one of its keys needs a restart. */
-    private void settleDeletedFiles(Set<String> present) {
+    private void settleDeletedFiles(Set<String> present, Set<String> held) {
         for (ClientFrame.FileState each : List.copyOf(states.values())) {
             String name = each.file();
-            if (present.contains(name)) continue;
+            if (present.contains(name) || held.contains(name)) continue;
             if (table.needsRestart(name)) states.put(name, new ClientFrame.FileState(name, each.release(), true, ""));
             else states.remove(name);
         }
@@ -165,8 +168,21 @@ final class Reporter {
         return statuses.stream().anyMatch(each -> each.effect().mayNeedRestart());
     }
 
+    /** Returns the statuses by file, including those of the keys that are held back. */
+    private Map<String, KeyReport> listReports() {
+        Map<String, KeyReport> reports = table.reports();
+        if (active != null)
+            active.heldBack().listStatuses().forEach((file, rejected) -> {
+                KeyReport report = reports.getOrDefault(file, KeyReport.EMPTY);
+                List<KeyStatus> earlier = new ArrayList<>(rejected);
+                earlier.addAll(report.earlier());
+                reports.put(file, new KeyReport(report.changed(), earlier, 0));
+            });
+        return reports;
+    }
+
     synchronized List<KeyStatus> keyStatuses() {
-        return table.reports().values().stream()
+        return listReports().values().stream()
                 .flatMap(each -> each.all().stream())
                 .toList();
     }
@@ -208,7 +224,7 @@ final class Reporter {
     }
 
     private List<ClientFrame.FileState> statesWithKeys() {
-        Map<String, KeyReport> all = table.reports();
+        Map<String, KeyReport> all = listReports();
         if (active != null)
             forecaster
                     .forecast(active)

@@ -1,12 +1,16 @@
 package dev.attune.client.config;
 
+import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +22,11 @@ final class RestartPart {
 
     // An update does not say whether a rollout made it. If one did, its directive follows at once.
     private static final Duration DIRECTIVE_WAIT = Duration.ofSeconds(1);
-    private static final Duration EXPECTED_DIRECTIVE_WAIT = Duration.ofSeconds(5);
+    // After a vote or a reconnection a directive is due, however slow the node is. Restarting without it would restart
+    // all programs together.
+    private static final Duration EXPECTED_DIRECTIVE_WAIT = Duration.ofSeconds(60);
+
+    private static final Duration BASELINE_TIMEOUT = Duration.ofSeconds(5);
 
     private final boolean restartable;
     private final SubscriptionRole role;
@@ -26,7 +34,11 @@ final class RestartPart {
     private final Executor decisions;
     private final Consumer<ConfigChange> apply;
     private volatile @Nullable Runnable shutdown;
+    private volatile @Nullable RestartCheck check;
+    // Hides secrets in the reason of a failed check.
+    private volatile UnaryOperator<String> mask = UnaryOperator.identity();
     private @Nullable ConfigChange deferred;
+
     // Incremented to cancel the wait for a directive.
     private long waits;
 
@@ -50,11 +62,51 @@ final class RestartPart {
     }
 
     /** See {@link Config#onRestart}. {@code ready} runs on the listener thread after {@code minUptime}. Callable from any thread. */
-    void enable(Duration minUptime, Runnable action, Runnable ready) {
+    void enable(
+            Duration minUptime,
+            Runnable action,
+            @Nullable RestartCheck health,
+            UnaryOperator<String> masker,
+            Runnable ready) {
         if (!stopsProcess())
             throw new IllegalStateException("instance: not restartable (expected: InstanceSpec.restartable())");
         shutdown = action;
+        mask = masker;
+        check = health;
         runAfter(minUptime, ready);
+    }
+
+    /** Sends a response. One that announces or ends a restart first waits for the health check, without blocking the caller. */
+    void respond(Directive directive, Answer answer, Consumer<Answer> say) {
+        RestartCheck health = check;
+        CompletableFuture<Answer> checked = CompletableFuture.completedFuture(answer);
+        if (health != null && directive.kind() == Directive.Kind.COMMIT && answer.kind() == Answer.Kind.RESTART_NEEDED)
+            checked = callInBackground(() -> Answer.needRestart(directive, health.describeHealth()))
+                    .orTimeout(BASELINE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .exceptionally(unknown -> answer);
+        if (health != null && directive.kind() == Directive.Kind.RESTART && answer.kind() == Answer.Kind.APPLIED)
+            checked = callInBackground(() -> health.awaitRecovery(directive.baseline()))
+                    .exceptionally(failure -> Optional.of(Voting.describe(failure)))
+                    .thenApply(failure -> failure.map(
+                                    reason -> Answer.to(directive, Answer.Kind.FAILED, mask.apply(reason)))
+                            .orElse(answer));
+        var unused = checked.thenAccept(say);
+    }
+
+    private static <T> CompletableFuture<T> callInBackground(Callable<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        result.complete(task.call());
+                    } catch (Throwable e) {
+                        result.completeExceptionally(e);
+                    }
+                },
+                "attune-restart-check");
+        thread.setDaemon(true);
+        thread.start();
+        return result;
     }
 
     /** Stops the application on a thread of its own, because a shutdown closes this subscription. */
@@ -90,6 +142,7 @@ final class RestartPart {
                 || !running
                 || change.changedFiles().isEmpty()) return false;
         deferred = change;
+
         awaitDirective(voted ? EXPECTED_DIRECTIVE_WAIT : DIRECTIVE_WAIT);
         return true;
     }
@@ -97,6 +150,7 @@ final class RestartPart {
     /** Applies the deferred change if the directive allows it, or else keeps it until the instance's turn. */
     void directed(Directive directive) {
         boolean switches = directive.kind() == Directive.Kind.COMMIT || directive.kind() == Directive.Kind.REVERT;
+
         if (switches && directive.restarts() != RestartScope.NONE) waits++;
         else if (switches || directive.kind() == Directive.Kind.RESTART) applyDeferred();
     }

@@ -7,8 +7,12 @@ import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,19 +27,23 @@ final class RolloutPart {
     private final Voting voting;
     private final Subscription subscription;
     private final RestartPart restarts;
+    // The proposed state of each vote that is queued for the listener thread.
+    private final Map<Long, ConfigSnapshot> queuedVotes = new ConcurrentHashMap<>();
     private volatile boolean votingOnRestart;
 
     /**
      * The parts of a subscription that its rollouts use.
      *
-     * @param current the state in force
-     * @param clusterId of the server that is followed
+     * @param current the active state
+     * @param rejected returns the latest state whose changes may be held back, or null
+     * @param clusterId the id of the server cluster
      * @param say sends an answer; one that is lost is asked for again
      * @param disk runs what waits for a disk
      * @param store null when nothing is kept on disk: then a prepared state is held in memory only
      */
     record Subscription(
             Supplier<ConfigSnapshot> current,
+            Supplier<@Nullable ConfigSnapshot> rejected,
             Supplier<String> clusterId,
             Consumer<Answer> say,
             Executor disk,
@@ -56,6 +64,11 @@ final class RolloutPart {
     /** See {@link Participation#isDecided}. */
     synchronized boolean isDecided(ConfigSnapshot current, ConfigSnapshot next) {
         return core.isDecided(current, next);
+    }
+
+    /** Returns {@code next} in the form that the application has accepted, or empty if it needs a vote. */
+    synchronized Optional<ConfigSnapshot> findDecided(ConfigSnapshot current, ConfigSnapshot next) {
+        return core.findDecided(current, next).map(decided -> next.holdBack(decided.heldBack()));
     }
 
     /** See {@link Participation#isWayBack}. */
@@ -80,8 +93,25 @@ final class RolloutPart {
         core.applied(failure, notInEffect);
     }
 
-    /** Does what a directive asks. */
+    /** Responds for an instance that is still starting. Returns false if the directive must be queued instead. */
+    boolean abstainWhileStarting(Directive directive) {
+        Optional<Answer> abstention;
+        synchronized (this) {
+            abstention = core.abstainWhileStarting(directive);
+        }
+        abstention.ifPresent(subscription.say());
+        return abstention.isPresent();
+    }
+
+    /** Records that a directive is queued. A vote can take seconds, so it is skipped once its rollout is decided or asks again. */
+    void queued(Directive directive, @Nullable ConfigSnapshot trial) {
+        if (trial != null) queuedVotes.put(directive.rollout(), trial);
+        else if (directive.kind() != Directive.Kind.STAGE) queuedVotes.remove(directive.rollout());
+    }
+
+    /** Carries out a directive. */
     void directed(Directive directive, @Nullable ConfigSnapshot trial) {
+        if (trial != null && !queuedVotes.remove(directive.rollout(), trial)) return;
         restarts.directed(directive);
         RestartScope need = restarts.findNeed();
         List<Act<ConfigSnapshot>> acts;
@@ -89,7 +119,11 @@ final class RolloutPart {
             core.recordRestartNeed(need);
             acts = core.directed(directive, trial);
         }
-        acts.forEach(this::carryOut);
+        for (Act<ConfigSnapshot> act : acts) {
+            if (act instanceof Act.Say<ConfigSnapshot> say)
+                restarts.respond(directive, say.answer(), subscription.say());
+            else carryOut(act);
+        }
     }
 
     /** Responds to the directives that have waited until the process is ready and has stayed up. Listener thread only. */
@@ -108,7 +142,8 @@ final class RolloutPart {
 
     private void carryOut(Act<ConfigSnapshot> act) {
         if (act instanceof Act.Ask<ConfigSnapshot> ask) {
-            vote(ask);
+            if (ask.directive().kind() == Directive.Kind.DRY_RUN) voteOnDryRun(ask);
+            else vote(ask);
         } else if (act instanceof Act.Stage<ConfigSnapshot> stage) {
             subscription.disk().execute(() -> stage(stage));
         } else if (act instanceof Act.Say<ConfigSnapshot> say) {
@@ -124,13 +159,41 @@ final class RolloutPart {
 
     private void vote(Act.Ask<ConfigSnapshot> ask) {
         votingOnRestart = restarts.stopsProcess() && ask.directive().restarts().includes(RestartScope.CHANGED);
-        String reason = voting.ask(new ConfigChange(subscription.current().get(), ask.trial()));
+        Verdict verdict = judge(ask.trial(), voting::ask);
+        HeldBack held = verdict.state().heldBack();
+        String reason = verdict.isAccepted() && votingOnRestart && !held.isEmpty()
+                ? "a restart would load a value that was rejected earlier: " + held.reason()
+                : verdict.reason();
         votingOnRestart = false;
         if (!reason.isEmpty())
             LOG.log(System.Logger.Level.WARNING, "rollout " + ask.directive().rollout() + " rejected: " + reason);
         List<Act<ConfigSnapshot>> acts;
         synchronized (this) {
-            acts = core.voted(ask.directive(), ask.trial(), reason);
+            acts = core.voted(ask.directive(), verdict.state(), reason);
+        }
+        acts.forEach(this::carryOut);
+    }
+
+    private Verdict judge(ConfigSnapshot trial, Function<ConfigChange, String> validators) {
+        return Verdict.of(subscription.current().get(), subscription.rejected().get(), trial, validators);
+    }
+
+    private void voteOnDryRun(Act.Ask<ConfigSnapshot> ask) {
+        ConfigSnapshot current = subscription.current().get();
+        // The reason for a rejection could quote the environment variable that the placeholder names.
+        if (ask.trial().addsPlaceholderTo(current)) {
+            subscription.say().accept(Answer.abstain(ask.directive(), "a dry run resolves no new placeholder"));
+            return;
+        }
+        List<ConfigGuard> guards = voting.listDryRunGuards(new ConfigChange(current, ask.trial()));
+        if (guards.isEmpty()) {
+            subscription.say().accept(Answer.abstain(ask.directive(), "it has no check without side effects"));
+            return;
+        }
+        Verdict verdict = judge(ask.trial(), change -> voting.ask(change, guards));
+        List<Act<ConfigSnapshot>> acts;
+        synchronized (this) {
+            acts = core.voted(ask.directive(), verdict.state(), verdict.reason());
         }
         acts.forEach(this::carryOut);
     }

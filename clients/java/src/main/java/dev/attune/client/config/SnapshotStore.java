@@ -263,6 +263,12 @@ final class SnapshotStore {
         syncDirectory();
     }
 
+    /** Throws if the directory cannot be created or written. */
+    void requireWritable() throws IOException {
+        makeDirectory();
+        Files.delete(Files.createTempFile(directory, name + ".", ".tmp"));
+    }
+
     private void makeDirectory() throws IOException {
         if (Files.isDirectory(directory)) return;
         Path parent = directory.toAbsolutePath().getParent();

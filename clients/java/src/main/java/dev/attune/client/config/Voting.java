@@ -1,6 +1,8 @@
 package dev.attune.client.config;
 
 import dev.attune.model.config.MaskedSecrets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,6 +13,7 @@ final class Voting {
 
     private final KeyUsage usage;
     private final CopyOnWriteArrayList<ConfigGuard> guards = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<ConfigGuard> dryRunGuards = new CopyOnWriteArrayList<>();
     private final CopyOnWriteArrayList<Taking> participants = new CopyOnWriteArrayList<>();
 
     /**
@@ -37,7 +40,17 @@ final class Voting {
         return () -> guards.remove(guard);
     }
 
-    /** @param inForce the revision in force, the arrival of which may still be on its way to the listener thread */
+    /** Adds a guard, and the form of it that has no side effects. */
+    Config.Registration add(ConfigGuard guard, ConfigGuard forDryRuns) {
+        guards.add(guard);
+        dryRunGuards.add(forDryRuns);
+        return () -> {
+            guards.remove(guard);
+            dryRunGuards.remove(forDryRuns);
+        };
+    }
+
+    /** @param inForce the active revision, whose notification may still be queued for the listener thread */
     Config.Registration add(ConfigParticipant participant, long inForce) {
         Taking one = new Taking(participant, new AtomicLong(inForce));
         participants.add(one);
@@ -49,18 +62,35 @@ final class Voting {
         return guards.isEmpty() && participants.isEmpty();
     }
 
+    /** Returns the validators that may see the unapproved content of a dry run. */
+    List<ConfigGuard> listDryRunGuards(ConfigChange change) {
+        List<ConfigGuard> all = new ArrayList<>(dryRunGuards);
+        for (Taking each : participants) {
+            try {
+                each.participant().findDryRunGuard(change).ifPresent(all::add);
+            } catch (RuntimeException e) {
+                all.add(same -> Optional.of(describe(e)));
+            }
+        }
+        return all;
+    }
+
     /** Returns the first reason against the change, with secrets masked; empty when all agree. */
     String ask(ConfigChange change) {
+        List<ConfigGuard> all = new ArrayList<>(guards);
+        for (Taking each : participants) all.add(each.participant()::prepare);
+        return ask(change, all);
+    }
+
+    /** Like {@link #ask(ConfigChange)}, but calls only these validators. */
+    String ask(ConfigChange change, List<ConfigGuard> validators) {
         Optional<String> masked = findMaskedKey(change.before(), change.after());
         if (masked.isPresent()) return MaskedSecrets.describe(masked.get());
-        for (ConfigGuard each : guards) {
+        for (ConfigGuard each : validators) {
             String reason = reasonOf(() -> each.veto(change));
             if (!reason.isEmpty()) return change.maskValues(reason);
         }
-        for (Taking each : participants) {
-            String reason = reasonOf(() -> each.participant().prepare(change));
-            if (!reason.isEmpty()) return change.maskValues(reason);
-        }
+
         return "";
     }
 
@@ -106,7 +136,7 @@ final class Voting {
         }
     }
 
-    /** Tells that what was prepared will not come. */
+    /** Notifies the participants that a prepared change was aborted. */
     void abort(ConfigChange change) {
         for (Taking each : participants) {
             try {

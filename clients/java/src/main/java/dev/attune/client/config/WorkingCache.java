@@ -32,7 +32,7 @@ final class WorkingCache {
         disk.execute(() -> {
             try {
                 files.discard(change.after().revision());
-                files.save(toSaved(worked, clusterId));
+                if (worked.heldBack().isEmpty()) files.save(toSaved(worked, clusterId));
             } catch (IOException | RuntimeException e) {
                 LOG.log(System.Logger.Level.WARNING, "a failed release stays in the offline cache", e);
             }

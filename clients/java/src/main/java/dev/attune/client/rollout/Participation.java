@@ -4,8 +4,11 @@ import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +24,20 @@ import org.jspecify.annotations.Nullable;
  * @param <S> a state: the whole configuration at one revision
  */
 public final class Participation<S> {
-    /** The maximum number of retained rollouts. The oldest are dropped first. */
+    /** The maximum number of retained talks in each {@link Group}, except for open writes. */
     static final int TALKS_MAX = 16;
 
+    /** The maximum number of retained checked writes that were accepted and are not decided yet. */
+    static final int OPEN_WRITES_MAX = 64;
+
+    /** The numbers of checked writes start here. They are many, and their last directive can be missing. */
+    static final long FIRST_WRITE = 1L << 40;
+
+    private static final String STARTING = "it is still starting";
+
     private final BiPredicate<S, S> same;
-    private final TreeMap<Long, Talk<S>> talks = new TreeMap<>();
+    // The least recently used talk comes first.
+    private final Map<Long, Talk<S>> talks = new LinkedHashMap<>(TALKS_MAX, 0.75f, true);
     private String refusal = "";
     private boolean refusesAll;
     private String vetoed = "";
@@ -81,6 +93,19 @@ public final class Participation<S> {
 
         boolean staged;
         boolean committed;
+        // The last directive that the instance abstained from while it was starting.
+        Directive.@Nullable Kind abstained;
+    }
+
+    /** Each group has its own limit, so that no traffic of another kind displaces a rollout that waits for its decision. */
+    private record Group(boolean write, boolean open) {
+        static Group of(Map.Entry<Long, ? extends Talk<?>> talk) {
+            return new Group(talk.getKey() >= FIRST_WRITE, talk.getValue().accepted != null);
+        }
+
+        int limit() {
+            return write && open ? OPEN_WRITES_MAX : TALKS_MAX;
+        }
     }
 
     /** Records that a prepared state was found on disk at startup. */
@@ -94,10 +119,10 @@ public final class Participation<S> {
     /**
      * Handles a directive. All earlier updates must already have been accepted or rejected.
      *
-     * @param trial the proposed state for {@code PREPARE}; otherwise null
+     * @param trial the proposed state for {@code PREPARE} and {@code DRY_RUN}; otherwise null
      */
     public List<Act<S>> directed(Directive directive, @Nullable S trial) {
-        Talk<S> talk = talk(directive.rollout());
+        Talk<S> talk = directive.kind() == Directive.Kind.DRY_RUN ? new Talk<>() : talk(directive.rollout());
         // Of an earlier leader, or overtaken (R6).
         if (directive.step() < talk.step) return List.of();
         talk.step = directive.step();
@@ -111,8 +136,7 @@ public final class Participation<S> {
             return List.of();
         }
         return switch (directive.kind()) {
-            case PREPARE -> prepare(talk, directive, trial);
-            case DRY_RUN -> List.of(new Act.Say<>(Answer.abstain(directive, "it has no check without side effects")));
+            case PREPARE, DRY_RUN -> prepare(talk, directive, trial);
             case STAGE -> stage(talk, directive);
             case COMMIT -> commit(talk, directive);
             case ABORT, REVERT -> undo(talk, directive);
@@ -122,6 +146,31 @@ public final class Participation<S> {
                         ? say(directive, Answer.Kind.APPLIED, "")
                         : say(directive, Answer.Kind.FAILED, "it restarted unexpectedly with the new release");
         };
+    }
+
+    /**
+     * Returns the immediate response of an instance that is still starting, or empty if the directive must wait for the end of the start.
+     * It waits wherever the outcome depends on this instance: in a stage, and in a rollout with restarts.
+     */
+    public Optional<Answer> abstainWhileStarting(Directive directive) {
+        Directive.Kind kind = directive.kind();
+        if (kind != Directive.Kind.DRY_RUN) {
+            Talk<S> talk = talk(directive.rollout());
+            boolean write = directive.rollout() >= FIRST_WRITE;
+            boolean abstains =
+                    switch (kind) {
+                        case PREPARE -> true;
+                        case STAGE, ABORT -> write || talk.abstained != null;
+                        case COMMIT ->
+                            (write || talk.abstained == Directive.Kind.STAGE)
+                                    && !directive.restarts().includes(RestartScope.CHANGED);
+                        default -> false;
+                    };
+            if (!abstains || talk.accepted != null || directive.step() < talk.step) return Optional.empty();
+            talk.step = directive.step();
+            talk.abstained = kind;
+        }
+        return Optional.of(Answer.abstain(directive, STARTING));
     }
 
     private List<Act<S>> restart(Talk<S> talk, Directive directive) {
@@ -164,8 +213,11 @@ public final class Participation<S> {
 
     /** Records the application's vote on {@link Act.Ask}. An empty reason accepts the state. */
     public List<Act<S>> voted(Directive directive, S trial, String reason) {
+        if (directive.kind() == Directive.Kind.DRY_RUN)
+            return say(directive, reason.isEmpty() ? Answer.Kind.ACCEPTED : Answer.Kind.REJECTED, reason);
         Talk<S> talk = talk(directive.rollout());
         if (talk.step != directive.step()) return List.of();
+        talk.abstained = null;
         if (!reason.isEmpty()) return say(directive, Answer.Kind.REJECTED, reason);
         talk.accepted = trial;
         talk.staged = false;
@@ -174,6 +226,8 @@ public final class Participation<S> {
 
     private List<Act<S>> stage(Talk<S> talk, Directive directive) {
         S accepted = talk.accepted;
+        if (accepted == null && talk.abstained != null)
+            return List.of(new Act.Say<>(Answer.abstain(directive, STARTING)));
         if (accepted == null) return say(directive, Answer.Kind.FAILED, "nothing was accepted");
         return talk.staged ? say(directive, Answer.Kind.PREPARED, "") : List.of(new Act.Stage<>(directive, accepted));
     }
@@ -226,24 +280,30 @@ public final class Participation<S> {
 
     /** Returns whether {@code next} is active, was accepted, or was active before a rollout. */
     public boolean isDecided(S current, S next) {
-        return same.test(current, next) || isAccepted(next) || isWayBack(next);
+        return findDecided(current, next).isPresent();
     }
 
-    private boolean isAccepted(S next) {
+    /** Returns the state that makes {@code next} {@linkplain #isDecided decided}. */
+    public Optional<S> findDecided(S current, S next) {
+        if (same.test(current, next)) return Optional.of(current);
         for (Talk<S> talk : talks.values()) {
             S accepted = talk.accepted;
-            if (accepted != null && same.test(accepted, next)) return true;
+            if (accepted != null && same.test(accepted, next)) return Optional.of(accepted);
         }
-        return false;
+        return findFormer(next);
     }
 
     /** Returns whether {@code next} was active before a rollout that has switched this instance. */
     public boolean isWayBack(S next) {
+        return findFormer(next).isPresent();
+    }
+
+    private Optional<S> findFormer(S next) {
         for (Talk<S> talk : talks.values()) {
             S former = talk.former;
-            if (former != null && same.test(former, next)) return true;
+            if (former != null && same.test(former, next)) return Optional.of(former);
         }
-        return false;
+        return Optional.empty();
     }
 
     /**
@@ -294,8 +354,16 @@ public final class Participation<S> {
     }
 
     private Talk<S> talk(long rollout) {
-        Talk<S> talk = talks.computeIfAbsent(rollout, none -> new Talk<>());
-        if (talks.size() > TALKS_MAX && !talks.firstKey().equals(rollout)) talks.pollFirstEntry();
+        Talk<S> talk = talks.get(rollout);
+        if (talk != null) return talk;
+        talk = new Talk<>();
+        talks.put(rollout, talk);
+        Map<Group, Integer> sizes = new HashMap<>();
+        talks.entrySet().forEach(each -> sizes.merge(Group.of(each), 1, Integer::sum));
+        talks.entrySet().removeIf(each -> {
+            Group group = Group.of(each);
+            return sizes.merge(group, -1, Integer::sum) >= group.limit();
+        });
         return talk;
     }
 

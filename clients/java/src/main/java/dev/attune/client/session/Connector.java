@@ -32,6 +32,9 @@ public interface Connector {
         /** Reports that the node supports restarts and reports of failed starts. Called before any message, or never. */
         default void takesRestarts() {}
 
+        /** Reports that the node passes the health before a restart on to the next process. Called before any message, or never. */
+        default void takesBaselines() {}
+
         /** Returns whether handling the latest message may run application code, which could block. */
         default boolean mayBlock() {
             return true;

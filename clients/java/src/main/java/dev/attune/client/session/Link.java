@@ -40,6 +40,7 @@ final class Link implements Connector.Receiver {
     private volatile boolean asWritten;
     private volatile boolean keyStatus;
     private volatile boolean restarts;
+    private volatile boolean baselines;
     private volatile List<String> predecessors = List.of();
     private volatile String nodeId = "";
     private volatile OptionalLong staleSinceNanos = OptionalLong.empty();
@@ -153,6 +154,15 @@ final class Link implements Connector.Receiver {
     @Override
     public void takesRestarts() {
         restarts = true;
+    }
+
+    @Override
+    public void takesBaselines() {
+        baselines = true;
+    }
+
+    boolean supportsBaselines() {
+        return baselines;
     }
 
     boolean supportsRestarts() {

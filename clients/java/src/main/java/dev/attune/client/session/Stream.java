@@ -61,6 +61,12 @@ public abstract class Stream {
         return on != null && on.supportsRestarts();
     }
 
+    /** Returns whether the node that the stream is open on passes the health before a restart on to the next process. */
+    protected final boolean supportsBaselines() {
+        Link on = openOn;
+        return on != null && on.supportsBaselines();
+    }
+
     /** Returns whether the stream can continue in a restored cluster, whose revisions may be lower. */
     protected boolean survivesRestore() {
         return false;

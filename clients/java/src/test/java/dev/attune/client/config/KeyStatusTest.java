@@ -15,8 +15,10 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -122,5 +124,59 @@ final class KeyStatusTest {
     private FileContent file(String name, Map<String, String> keys) {
         Bytes text = Bytes.utf8(new TreeMap<>(keys).toString());
         return new FileContent(name, "default", revision, revision, Digests.sha256(text), text, keys);
+    }
+
+    private void rejectBadValues() {
+        config.guard(change -> change.after().keys().entrySet().stream()
+                .filter(each -> each.getValue().equals("bad"))
+                .map(each -> each.getKey() + " is bad")
+                .findFirst());
+    }
+
+    @Test
+    void rejectedKeys_keepTheirValues_whileLaterChangesTakeEffect() {
+        rejectBadValues();
+        release("a.yaml", Map.of("x", "bad", "y", "1", "z", "1", "list[0]", "new"));
+
+        release("b.yaml", Map.of("level", "debug"));
+        release("a.yaml", Map.of("x", "bad", "y", "2", "z", "1", "list[0]", "new"));
+        release("a.yaml", Map.of("x", "bad", "y", "3", "list[0]", "new"));
+
+        assertThat(config.snapshot().keys()).isEqualTo(Map.of("x", "1", "y", "3", "level", "debug"));
+        assertThat(config.rejectedUpdate().orElseThrow().reason()).isEqualTo("x is bad");
+        assertThat(config.keyStatuses())
+                .contains(new KeyStatus("x", FAILED, "rejected, so the earlier value stays in use: x is bad"));
+
+        release("a.yaml", Map.of("x", "2", "y", "3", "list[0]", "new"));
+
+        assertThat(config.snapshot().keys()).isEqualTo(Map.of("x", "2", "y", "3", "level", "debug", "list[0]", "new"));
+        assertThat(config.rejectedUpdate()).isEmpty();
+        assertThat(effects()).doesNotContainValue(FAILED);
+    }
+
+    @Test
+    void laterChange_isRejectedForItsOwnFault() {
+        rejectBadValues();
+        release("a.yaml", Map.of("x", "bad", "y", "1", "z", "1"));
+
+        release("b.yaml", Map.of("level", "bad"));
+
+        assertThat(config.rejectedUpdate().orElseThrow().reason()).isEqualTo("level is bad");
+        assertThat(config.snapshot().keys()).isEqualTo(Map.of("x", "1", "y", "1", "z", "1"));
+    }
+
+    @Test
+    void instanceThatIsBehind_validatesOnlyTheNewestUpdate() {
+        List<String> validated = new ArrayList<>();
+        config.guard(change -> {
+            validated.add(change.newValue("x").orElseThrow());
+            return Optional.empty();
+        });
+        Config.Registration busy = config.hold();
+        for (String value : List.of("2", "3", "4")) release("a.yaml", Map.of("x", value));
+
+        busy.close();
+
+        assertThat(validated).containsExactly("4");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.client.rollout.Participation.Act;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
+import dev.attune.model.rollout.RestartScope;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -157,12 +158,53 @@ final class ParticipationTest {
                 .containsExactly(say(Answer.Kind.APPLIED, 4, ""));
     }
 
+    private void acceptWrite(long index) {
+        Directive prepare = new Directive(Directive.Kind.PREPARE, Participation.FIRST_WRITE + index, 1, 5);
+        State trial = state(index, 100 + index, "write");
+        one.directed(prepare, trial);
+        one.voted(prepare, trial, "");
+    }
+
     @Test
-    void manyRollouts_areForgottenOldestFirst() {
-        accepted();
-        for (long rollout = 8; rollout < 8 + Participation.TALKS_MAX; rollout++)
-            one.directed(new Directive(Directive.Kind.COMMIT, rollout, 1, 5), null);
+    void otherTraffic_neverDisplacesARolloutInProgress_andIsItselfForgotten() {
+        prepared();
+        for (long i = 0; i < 1_000; i++) {
+            acceptWrite(i);
+            one.directed(new Directive(Directive.Kind.COMMIT, 8 + i, 1, 5), null);
+        }
+
+        assertThat(one.isDecided(OLD, NEW)).isTrue();
+        assertThat(one.isDecided(OLD, state(0, 1_099, "write"))).isTrue();
+        assertThat(one.isDecided(OLD, state(0, 1_097 - Participation.OPEN_WRITES_MAX, "write")))
+                .isFalse();
+    }
+
+    @Test
+    void dryRun_isNotRemembered() {
+        Directive dryRun = directive(Directive.Kind.DRY_RUN, 1);
+
+        assertThat(one.directed(dryRun, NEW)).containsExactly(new Act.Ask<>(dryRun, NEW));
+        assertThat(one.voted(dryRun, NEW, "")).containsExactly(say(Answer.Kind.ACCEPTED, 1, ""));
 
         assertThat(one.isDecided(OLD, NEW)).isFalse();
+        assertThat(one.directed(directive(Directive.Kind.ABORT, 2), null))
+                .containsExactly(say(Answer.Kind.REVERTED, 2, ""));
+    }
+
+    @Test
+    void startingInstance_abstainsFromVotesAndWrites_butNotFromAStageOrARestart() {
+        assertThat(one.abstainWhileStarting(directive(Directive.Kind.PREPARE, 2))
+                        .flatMap(Answer::findAbstention))
+                .contains("it is still starting");
+        assertThat(one.abstainWhileStarting(new Directive(Directive.Kind.COMMIT, Participation.FIRST_WRITE, 2, 5)))
+                .isPresent();
+
+        assertThat(one.abstainWhileStarting(directive(Directive.Kind.COMMIT, 3)))
+                .isEmpty();
+        assertThat(one.abstainWhileStarting(directive(Directive.Kind.STAGE, 3))).isPresent();
+        assertThat(one.abstainWhileStarting(new Directive(Directive.Kind.COMMIT, 7, 4, 5, RestartScope.CHANGED)))
+                .isEmpty();
+        assertThat(one.abstainWhileStarting(directive(Directive.Kind.RESTART, 4)))
+                .isEmpty();
     }
 }

@@ -145,6 +145,12 @@ final class DocumentEditor {
     }
 
     private Document write(String key, String value, LiteralType type) {
+        List<String> dotted =
+                file.format() == Format.YAML || file.format() == Format.JSON ? editor.findDottedPath(key) : List.of();
+        if (!dotted.isEmpty()) {
+            usePath(dotted);
+            return verifyValue(key, value, type, editor.insert(key, value, type));
+        }
         SourceNode node = editor.find(key);
         if (node != null && !node.children.isEmpty())
             throw new NotEditableException(

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class KeyEditor {
     private static final int ALIAS_STEPS_MAX = 64;
+    private static final String LOGGERS = "logging.level";
     // The node, its key and lists, and its entries in the indexes.
     private static final int NODE_BYTES = 220;
 
@@ -111,6 +112,31 @@ abstract class KeyEditor {
 
     private boolean isPath(String key) {
         return !path.isEmpty() && KeyPath.join(path).equals(key);
+    }
+
+    /**
+     * Returns the path that adds a key as one dotted name, if another entry is in the way of nesting it. This applies to maps whose names
+     * have dots, such as loggers: {@code com.example} and {@code com.example.orders} both have a value. Otherwise returns no names.
+     */
+    final List<String> findDottedPath(String key) {
+        boolean logger = key.startsWith(LOGGERS + ".");
+        SourceNode existing = find(key);
+        if (existing != null && (!logger || existing.kind != SourceNode.Kind.MAP || existing.children.isEmpty()))
+            return List.of();
+        SourceNode obstacle = existing != null ? existing : findHolder(key);
+        if (existing == null && (obstacle.kind != SourceNode.Kind.SCALAR || obstacle.type == LiteralType.NULL))
+            return List.of();
+        SourceNode map = obstacle.parent;
+        // A map cannot have the same name twice, so the name of a logger that has others below it starts one level
+        // higher.
+        if (existing != null && map != null) map = map.parent;
+        if (map == null || map.kind != SourceNode.Kind.MAP) return List.of();
+        String name = Splice.relativize(key, map.key);
+        boolean dotted = logger
+                ? obstacle.key.length() > LOGGERS.length()
+                : Splice.relativize(obstacle.key, map.key).contains(".");
+        if (!dotted || name.contains("[")) return List.of();
+        return map.key.isEmpty() ? List.of(name) : List.of(map.key, name);
     }
 
     /** Returns the application's own tags on a key and on the maps and lists above it. */

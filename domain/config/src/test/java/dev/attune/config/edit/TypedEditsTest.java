@@ -7,6 +7,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.TextPosition;
 import dev.attune.model.Bytes;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -160,5 +161,28 @@ a: &x {t: 1}¶b: {<<: *x} ¦ b.t ¦ - ¦ comes from an anchor
 
     private static Document parse(String suffix, String text) {
         return Document.read("a." + suffix, Bytes.utf8(text.replace('¶', '\n')));
+    }
+
+    @Test
+    void loggerBelowOrAboveAnother_isAddedAsADottedName() {
+        Bytes text =
+                Bytes.utf8("logging:\n  level:\n    com.example: info\n    org:\n      shop:\n        web: warn\n");
+
+        for (String logger : List.of("com.example.orders", "org.shop.web.cart", "org.shop"))
+            text = KeyEdits.set("a.yaml", text, "logging.level." + logger, "debug");
+
+        assertThat(text.toUtf8())
+                .isEqualTo(
+                        """
+                        logging:
+                          level:
+                            com.example: info
+                            org:
+                              shop:
+                                web: warn
+                                web.cart: debug
+                            com.example.orders: debug
+                            org.shop: debug
+                        """);
     }
 }

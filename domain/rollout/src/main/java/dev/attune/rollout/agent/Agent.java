@@ -158,7 +158,8 @@ public final class Agent {
             return asked.filter(kind -> kind != Directive.Kind.RESTART)
                     .map(kind -> directive(rollout, kind, RestartScope.NONE));
         return asked.or(() -> RestartDirectives.findRecheck(rollout, to.local.instance, progress))
-                .map(kind -> directive(rollout, kind, RestartDirectives.findScope(record, progress, upgraded)));
+                .map(kind -> directive(rollout, kind, RestartDirectives.findScope(record, progress, upgraded))
+                        .withBaseline(Answer.findBaseline(progress.reason()).orElse("")));
     }
 
     private void ask(RolloutId id, Subscription to, Directive wanted, List<PendingDirective> due) {
@@ -250,7 +251,9 @@ public final class Agent {
         if (kind.isEmpty()) return Optional.empty();
         Answer weakest = weakest(id, local, directive(rollout, kind.get(), RestartScope.NONE));
         if (weakest == null || (asked.isEmpty() && !takesBack(record, stored, weakest))) return Optional.empty();
-        String reason = weakest.reason().isEmpty() ? stored.reason() : weakest.reason();
+        boolean keepsReason = weakest.reason().isEmpty()
+                && Answer.findBaseline(stored.reason()).isEmpty();
+        String reason = keepsReason ? stored.reason() : weakest.reason();
         InstanceState state = Strength.state(weakest.kind());
         // A restart in a rollback applies the earlier release.
         if (state == InstanceState.APPLIED && record.phase().isUndo()) state = InstanceState.REVERTED;

@@ -420,13 +420,15 @@ final class ServerSession implements ClientFrame.Handler {
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted =
                     services.subscriptions().subscribe(principal, criteria);
             InstanceRegistry instances = services.fleet().instances();
-            InstanceRegistry.Entry entry = frame.isObserver()
+            boolean observes =
+                    frame.isObserver() || principal.rights().onlyObserves(spec.environment(), spec.application());
+            InstanceRegistry.Entry entry = observes
                     ? instances.follows(principal, spec, criteria.files())
                     : instances.joined(principal, spec, criteria.files(), frame.votes());
-            Voters voters = frame.votes() ? services.fleet().voters() : Voters.NONE;
+            Voters voters = frame.votes() && !observes ? services.fleet().voters() : Voters.NONE;
             Reservation waiting = services.memory().subscriptions().reservation();
             waiting.resize(criteria.estimateBytes());
-            SessionInstance one = new SessionInstance(spec, entry, waiting);
+            SessionInstance one = new SessionInstance(spec, entry, waiting, observes);
             present.put(frame.id(), one);
             boolean knowsRestarts = SessionProtocol.hasRestarts(socket.subProtocol());
             Runnable start = () -> one.start(wanted, feed, voters, knowsRestarts);

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** An instance that has subscribed on a session. It counts as connected at once, and gets its configuration when it is admitted. Thread-safe. */
 final class SessionInstance {
     private final InstanceSpec spec;
+    // A client that is an observer by its token does not know that, and reports like any other.
+    private final boolean observes;
     private final InstanceRegistry.Entry entry;
     private final PriorRejections prior;
     // Counts the subscription while it waits for its start.
@@ -25,7 +27,8 @@ final class SessionInstance {
     private volatile boolean hasFiles;
     private boolean failedToStart;
 
-    SessionInstance(InstanceSpec spec, InstanceRegistry.Entry entry, Reservation waiting) {
+    SessionInstance(InstanceSpec spec, InstanceRegistry.Entry entry, Reservation waiting, boolean observes) {
+        this.observes = observes;
         this.waiting = waiting;
         this.spec = spec;
         this.entry = entry;
@@ -58,7 +61,7 @@ final class SessionInstance {
     }
 
     void report(ClientFrame.Report frame) {
-        entry.report(frame.files(), frame.readKeys());
+        if (!observes) entry.report(frame.files(), frame.readKeys());
     }
 
     /** Returns false if the node has no room for the response. */
@@ -69,7 +72,7 @@ final class SessionInstance {
 
     /** Passes a failed start on to the rollouts. Returns whether to store it: once, and only for an application that has files. */
     synchronized boolean startFailed(String cause) {
-        if (failedToStart) return false;
+        if (failedToStart || observes) return false;
         failedToStart = true;
         Voters.Seat taken = seat;
         if (taken != null) taken.startFailed(cause);

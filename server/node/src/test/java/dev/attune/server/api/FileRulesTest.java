@@ -98,7 +98,11 @@ final class FileRulesTest extends SharedNodeFixture {
     void placeholderThatNothingHereGives_isReleasedAndNamed() throws Exception {
         put("open", "orders", "other.yaml", "host: db\n");
 
-        HttpResponse<String> made = put("open", "orders", "app.yaml", "a: ${host}/${A:1}\nb: ${nowhere}\nc: $${x}\n");
+        HttpResponse<String> made = put(
+                "open",
+                "orders",
+                "app.yaml",
+                "a: ${host}/${A:1}\nb: ${nowhere}\nc: $${x}\nd: ${random.uuid}${spring.application.name}${DB_HOST}\n");
 
         assertThat(made.statusCode()).isEqualTo(201);
         assertThat(json(made).path("unresolved").toString()).isEqualTo("[\"nowhere\"]");

@@ -8,10 +8,12 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigParticipant;
+import dev.attune.client.config.RestartCheck;
 import dev.attune.model.config.InstanceSpec;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -173,5 +175,47 @@ final class RestartsTest extends OrdersOnNode {
         firstIsUp.countDown();
         assertThat(phaseAtEnd("exec", number)).isEqualTo("COMMITTED");
         assertThat(events).containsExactly("a", "b");
+    }
+
+    /** Starts an application whose health is that of its port, and which passes if it is no worse than its predecessor. */
+    private void superviseWithHealth(String id) {
+        AttuneClient client = connect();
+        Config config = client.config(InstanceSpec.of(id, "health", "orders").restartable());
+        int port = config.getInt("port", 1);
+        Runnable restart = () -> {
+            client.close();
+            superviseWithHealth(id);
+        };
+        config.onRestart(Duration.ZERO, restart, new RestartCheck() {
+            @Override
+            public String describeHealth() {
+                return id + " had " + port;
+            }
+
+            @Override
+            public Optional<String> awaitRecovery(String before) {
+                events.add(before + " > " + port);
+                return port == 0 ? Optional.of("redis is DOWN") : Optional.empty();
+            }
+        });
+    }
+
+    @Test
+    void restartCheck_getsThePredecessorsHealth_andItsFailureRollsBackAtTheFirstInstance() throws Exception {
+        put("health", "a.yaml", "port: 1\n");
+        List.of("a", "b").forEach(this::superviseWithHealth);
+
+        JsonNode good = ended("health", release("health", 2, "\"restart\":{},"));
+        assertThat(good.get("phase").asText()).isEqualTo("COMMITTED");
+        assertThat(rollout("health", good.get("number").asLong(), "?instances=true")
+                        .toString())
+                .doesNotContain(" had ");
+        assertThat(events).containsExactlyInAnyOrder("a had 1 > 2", "b had 1 > 2");
+        events.clear();
+
+        JsonNode bad = ended("health", release("health", 0, "\"restart\":{},"));
+        assertThat(bad.get("reason").asText()).endsWith("redis is DOWN");
+        assertThat(bad.get("states").toString()).isEqualTo("{\"REVERTED\":2}");
+        assertThat(events).map(each -> each.replaceFirst("^[ab]", "")).containsExactly(" had 2 > 0", " > 2");
     }
 }

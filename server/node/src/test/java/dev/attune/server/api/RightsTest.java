@@ -56,6 +56,7 @@ final class RightsTest extends SharedNodeFixture {
         Set<Verb> covered = EnumSet.of(has);
         if (has != Verb.READ_SECRET && has != Verb.REPORT) covered.add(Verb.READ);
         if (has == Verb.ADMIN) covered = EnumSet.complementOf(EnumSet.of(Verb.EMERGENCY));
+
         boolean lacksAlternative = route.operationId().equals("commentOnChange")
                 && Collections.disjoint(covered, Set.of(Verb.EDIT, Verb.APPROVE, Verb.RELEASE));
         if (covered.containsAll(route.verbs()) && !lacksAlternative) return "allowed";

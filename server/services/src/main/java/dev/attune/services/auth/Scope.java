@@ -75,5 +75,7 @@ public record Scope(
         store.requireFeatureIf(
                 grants.stream().anyMatch(each -> each.verbs().contains(Verb.EMERGENCY)),
                 ClusterFeature.EMERGENCY_GRANTS);
+        store.requireFeatureIf(
+                grants.stream().anyMatch(each -> each.verbs().contains(Verb.OBSERVE)), ClusterFeature.OBSERVER_GRANTS);
     }
 }

@@ -28,12 +28,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Fixes what a text's imports and references stand for, from the files that are current now; the compares it returns
  * fail when one of them moves before the release is written.
  */
 public final class ReferenceBinder {
+    /** Environment variables, system properties of the JVM, and the names that Spring supplies. */
+    private static final Pattern DEFINED_BY_PROCESS = Pattern.compile("[A-Z][A-Z0-9_]*"
+            + "|(random|java|user|os|file|path|line|catalina|local|vcap)\\.[^→]+"
+            + "|spring\\.(application|profiles|cloud\\.client)\\.[^→]+|server\\.port");
 
     private ReferenceBinder() {}
 
@@ -56,11 +61,12 @@ public final class ReferenceBinder {
         return new TxnAttachments(resolver.bind(), conditions, List.of());
     }
 
-    /** Returns those of a content's open placeholders that no other file of its application defines. */
+    /** Returns those of a content's open placeholders that neither another file of its application nor the process defines. */
     public static Set<String> findUnresolved(FileSnapshot snapshot, Set<String> open) {
-        if (open.isEmpty()) return open;
-        Coordinate file = snapshot.file();
         Set<String> unresolved = new TreeSet<>(open);
+        unresolved.removeIf(DEFINED_BY_PROCESS.asMatchPredicate());
+        if (unresolved.isEmpty()) return unresolved;
+        Coordinate file = snapshot.file();
         Set<FileName> visited = new HashSet<>(Set.of(new FileName(file.application(), file.file())));
         try {
             List<FileName> names =
@@ -76,7 +82,7 @@ public final class ReferenceBinder {
             return unresolved;
         } catch (AttuneException | IllegalArgumentException e) {
             // The result is only a hint, and must not fail a write.
-            return open;
+            return unresolved;
         }
     }
 

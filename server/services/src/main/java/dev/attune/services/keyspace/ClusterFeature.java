@@ -30,6 +30,7 @@ public enum ClusterFeature {
     EMERGENCY_GRANTS(2, "The permission emergency"),
     CANARY_CHANGES(2, "A change with a canary rule"),
     REPEATED_KEYS(2, "A YAML key that is both dotted and nested"),
+    OBSERVER_GRANTS(3, "The permission observe"),
     VOTE_QUERIES(3, "A vote outside a rollout"),
     ;
 

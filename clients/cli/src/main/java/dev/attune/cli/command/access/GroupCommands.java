@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** Named sets of grants. */
 public final class GroupCommands {
     static final String VERBS =
-            "OVERLAY/FILE names the files of one overlay. VERBS are read, read-secret, report, edit, release, approve, rollback, admin and emergency.";
+            "OVERLAY/FILE names the files of one overlay. VERBS are read, read-secret, report, edit, release, approve, rollback, admin, emergency and observe.";
 
     static final String KEY_GRANT =
             "Access to the raw keys with a prefix, as in orders/:read or orders/:write. Repeatable.";

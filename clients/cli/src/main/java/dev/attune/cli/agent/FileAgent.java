@@ -7,33 +7,43 @@ import dev.attune.client.config.ConfigSource;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.KeyStatus;
+import dev.attune.model.config.KeyStatus.Effect;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a directory equal to the files of an instance. The check command is its vote. After the switch it checks again,
- * reloads the service and checks its health, and restores the earlier files if any of these fails. Thread-safe.
+ * Keeps a directory equal to the files of an instance, unless an operator has paused it. The check command is its vote,
+ * and {@link FileActivator} decides whether new files stay. Thread-safe.
  */
 public final class FileAgent implements ConfigParticipant {
+    private static final Activation PAUSED = new Activation(Effect.OVERRIDDEN, "the agent is paused on this host");
+    private static final int RELOAD_PERIODS_MAX = 30;
+
     private final FileRenderer renderer;
     private final ManagedDirectory directory;
     private final ReleaseChecker checker;
-    private final ServiceReloader reloader;
+    private final FileActivator activator;
     private final Consumer<String> log;
     private final ChangeOutcome outcome = new ChangeOutcome();
+    // Includes the names of earlier snapshots while their removal is not in effect.
+    private final Set<String> used = new HashSet<>();
     private @Nullable Map<String, RenderedFile> accepted;
-    private Map<String, RenderedFile> installed = Map.of();
-    private Set<String> lastChanged = Set.of();
-    private boolean failing;
+    private Rendering installed = Rendering.NONE;
+    // The snapshot to install when a pause ends; null before the first.
+    private @Nullable ConfigSnapshot latest;
+    private Activation state = Activation.LIVE;
+    private long waitingPeriods;
     private String repairFailure = "";
 
     public FileAgent(
@@ -45,20 +55,28 @@ public final class FileAgent implements ConfigParticipant {
         this.renderer = renderer;
         this.directory = directory;
         this.checker = checker;
-        this.reloader = reloader;
+        this.activator = new FileActivator(directory, checker, reloader);
         this.log = log;
     }
 
     @Override
     public synchronized Optional<String> prepare(ConfigChange change) {
-        Optional<String> refusal = attempt(() -> {
-            Map<String, RenderedFile> files = renderer.render(change.after());
-            Optional<String> failure = checker.checkBeforeSwitch(directory.plan(files));
-            accepted = failure.isEmpty() ? files : null;
-            return failure;
+        accepted = null;
+        if (directory.isPaused()) return Optional.empty();
+        Activation result = attempt(() -> {
+            Map<String, RenderedFile> files = renderer.render(change.after()).files();
+            Optional<String> refusal = check(directory.plan(files));
+            if (refusal.isEmpty()) accepted = files;
+            return refusal.map(Activation::failed).orElse(Activation.LIVE);
         });
-        refusal.ifPresent(reason -> log.accept("rejected " + describe(change) + ": " + reason));
-        return refusal;
+        if (!result.isFailure()) return Optional.empty();
+        log.accept("rejected " + describe(change) + ": " + result.detail());
+        return Optional.of(result.detail());
+    }
+
+    private Optional<String> check(DirectoryPlan plan) throws IOException {
+        if (plan.lockout() != null && directory.refusesLockouts()) return Optional.of(plan.lockout());
+        return checker.checkBeforeSwitch(plan);
     }
 
     @Override
@@ -74,144 +92,173 @@ public final class FileAgent implements ConfigParticipant {
                 && directory.isPopulated();
         record(
                 change,
-                emptyStart ? Optional.of("the application has no files; check its name") : install(change.after()));
+                emptyStart
+                        ? Activation.failed("the application has no files; check its name")
+                        : install(change.after()));
     }
 
     @Override
     public synchronized void revert(ConfigChange change) {
-        record(change, attempt(() -> restore(renderer.render(change.after()))));
+        latest = change.after();
+        // After a pause, the earlier snapshot may never have been checked on this host.
+        if (directory.isPaused() || state.equals(PAUSED)) apply(change);
+        else record(change, attempt(() -> restore(renderer.render(change.after()))));
     }
 
-    private void record(ConfigChange change, Optional<String> failure) {
-        failing = failure.isPresent();
-        if (failure.isPresent()) {
-            log.accept("failed to apply " + describe(change) + ": " + failure.get());
-            outcome.failed(change, failure.get());
-            return;
+    private void record(ConfigChange change, Activation result) {
+        state = result;
+        waitingPeriods = 0;
+        if (result.isFailure()) {
+            log.accept("failed to apply " + describe(change) + ": " + result.detail());
+            outcome.failed(change, result.detail());
+        } else if (result.isPending()) {
+            log.accept("not in effect: " + describe(change) + ": " + result.detail());
+            outcome.postponed(change, toStatuses(result));
+        } else {
+            log.accept("applied " + describe(change));
+            outcome.succeeded(change, toStatuses(result));
+            used.retainAll(installed.used());
         }
-        log.accept("applied " + describe(change));
-        boolean verified = reloader.verifies(lastChanged.isEmpty() ? installed.keySet() : lastChanged);
-        outcome.succeeded(
-                change,
-                name -> verified
-                        ? new KeyStatus(name, KeyStatus.Effect.LIVE)
-                        : new KeyStatus(name, KeyStatus.Effect.UNKNOWN, "written; no reload or health command"));
+    }
+
+    private Function<String, KeyStatus> toStatuses(Activation result) {
+        return name -> {
+            if (result.isFailure() || result.equals(PAUSED)) return result.toStatus(name);
+            if (!used.contains(name)) return new KeyStatus(name, Effect.NOT_READ, "it reaches no file on this host");
+            if (result.effect() == Effect.LIVE && installed.onlyCopied().contains(name))
+                return new KeyStatus(name, Effect.UNKNOWN, "its file is written, but no template reads this key");
+            return result.toStatus(name);
+        };
     }
 
     @Override
     public synchronized List<KeyStatus> keyStatuses(ConfigChange change) {
-        return outcome.statuses();
+        return outcome.statuses(change);
     }
 
     /** Returns whether applying the latest release has failed. */
     public synchronized boolean isFailing() {
-        return failing;
+        return state.isFailure();
     }
 
     /** Returns the names of the files that were last installed. */
     public synchronized Set<String> installedFiles() {
-        return installed.keySet();
+        return installed.files().keySet();
     }
 
-    /** Checks, switches, reloads and verifies. Returns why the directory does not have the files of the snapshot. */
-    public synchronized Optional<String> install(ConfigSnapshot snapshot) {
+    /** Returns the keys that reach an installed file. */
+    public synchronized Set<String> usedKeys() {
+        return installed.used();
+    }
+
+    /** Checks, switches, reloads and verifies. */
+    public synchronized Activation install(ConfigSnapshot snapshot) {
+        latest = snapshot;
+        if (directory.isPaused()) return PAUSED;
         return attempt(() -> {
-            Map<String, RenderedFile> files = renderer.render(snapshot);
-            DirectoryPlan plan = directory.plan(files);
-            Optional<String> refusal = files.equals(accepted) ? Optional.empty() : checker.checkBeforeSwitch(plan);
+            Rendering rendering = renderer.render(snapshot);
+            DirectoryPlan plan = directory.plan(rendering.files());
+            Optional<String> refusal = rendering.files().equals(accepted) ? Optional.empty() : check(plan);
             accepted = null;
-            Optional<String> failure = refusal.isPresent() ? refusal : activate(plan);
-            if (failure.isEmpty()) installed = files;
-            return failure;
+            if (refusal.isPresent()) return Activation.failed(refusal.get());
+            Activation result = activator.activate(plan);
+            if (result.isFailure()) return result;
+            markInstalled(rendering);
+            if (plan.lockout() == null || result.isPending()) return result;
+            log.accept("warning: " + plan.lockout());
+            return new Activation(Effect.UNKNOWN, plan.lockout());
         });
     }
 
-    private Optional<String> activate(DirectoryPlan plan) throws IOException {
-        Set<String> changed = findUnloaded(plan);
-        directory.begin(plan);
-        // The first check may not have seen the new files: it had no namespace, or it asked a daemon or a container.
-        Optional<String> refusal = changed.isEmpty() ? Optional.empty() : checker.checkLive(changed);
-        Optional<String> failure = refusal.or(() -> attempt(() -> reload(changed)));
-        if (failure.isEmpty()) {
-            directory.commit(plan);
-            return failure;
-        }
-        if (plan.changed().isEmpty()) return failure;
-        directory.undo();
-        Optional<String> afterRestore = refusal.isPresent() ? Optional.empty() : reload(changed);
-        return Optional.of(failure.get() + "; the earlier files are restored"
-                + afterRestore
-                        .map(reason -> reason.equals(failure.get()) ? ", but they fail too" : ", but " + reason)
-                        .orElse(""));
+    private Activation restore(Rendering rendering) throws IOException {
+        DirectoryPlan plan = directory.plan(rendering.files());
+        markInstalled(rendering);
+        return activator.restore(plan);
     }
 
-    /** Returns to files that have worked before. No command can prevent that, because the live files may be broken. */
-    private Optional<String> restore(Map<String, RenderedFile> files) throws IOException {
-        DirectoryPlan plan = directory.plan(files);
-        Set<String> changed = findUnloaded(plan);
-        if (!changed.isEmpty()) directory.markUnverified(changed);
-        directory.begin(plan);
-        directory.restoreOriginals(plan);
-        directory.commit(plan);
-        installed = files;
-        return reload(changed);
+    private void markInstalled(Rendering rendering) {
+        installed = rendering;
+        used.addAll(rendering.used());
     }
 
-    /** Returns the files that the program will not have loaded after a switch. */
-    private Set<String> findUnloaded(DirectoryPlan plan) throws IOException {
-        Set<String> names = plan.changed();
-        names.addAll(directory.readUnverified());
-        return names;
+    /**
+     * Does the periodic work: notices the start or end of a pause, restores files that something else has modified, and
+     * notices that the program is back. Returns the statuses that have changed.
+     */
+    public synchronized List<KeyStatus> maintain() {
+        if (directory.isPaused()) return state.equals(PAUSED) ? List.of() : enter(PAUSED);
+        if (state.equals(PAUSED)) return resume();
+        List<KeyStatus> repaired = repair();
+        if (!repaired.isEmpty() || state.effect() != Effect.RESTART_REQUIRED || !activator.mayBeUp()) return repaired;
+        // A reload that keeps failing is tried less and less often.
+        if (activator.needsReload()) waitingPeriods++;
+        if (Long.bitCount(waitingPeriods) > 1 && waitingPeriods % RELOAD_PERIODS_MAX != 0) return List.of();
+        Activation result = attempt(() -> restore(installed));
+        return result.isPending() ? List.of() : enter(result);
     }
 
-    private Optional<String> reload(Set<String> changed) throws IOException {
-        lastChanged = changed;
-        if (changed.isEmpty()) return Optional.empty();
-        directory.markUnverified(changed);
-        Optional<String> failure = reloader.reload(directory.path(), changed);
-        if (failure.isEmpty()) directory.markVerified();
-        return failure;
+    private List<KeyStatus> resume() {
+        ConfigSnapshot snapshot = latest;
+        Activation result = snapshot == null ? Activation.LIVE : install(snapshot);
+        List<KeyStatus> statuses = enter(result);
+        // The operator's files stay until a release works.
+        if (result.isFailure()) installed = Rendering.NONE;
+        return statuses;
     }
 
-    /** Restores the installed files if something else has modified or deleted them. Returns a status for each such file. */
-    public synchronized List<KeyStatus> repair() {
-        Map<String, RenderedFile> files = installed;
+    /** Changes the state outside a release. */
+    private List<KeyStatus> enter(Activation result) {
+        state = result;
+        waitingPeriods = 0;
+        log.accept(result.isPending() ? result.detail() : "the files are in effect");
+        if (!result.isPending()) return outcome.settle(toStatuses(result));
+        // The output of a command could quote a secret, so only the log has it.
+        Activation shown = result.equals(PAUSED) ? result : new Activation(result.effect(), "see the agent's log");
+        return outcome.postpone(
+                installed.files().values().stream().map(RenderedFile::source).toList(), toStatuses(shown));
+    }
+
+    private List<KeyStatus> repair() {
+        Map<String, RenderedFile> files = installed.files();
         if (files.isEmpty()) return List.of();
         Set<String> modified = new TreeSet<>();
-        String failure = attempt(() -> {
-                    modified.addAll(directory.plan(files).writes().keySet());
-                    return modified.isEmpty() ? Optional.empty() : restore(files);
-                })
-                .orElse("");
+        Activation result = attempt(() -> {
+            modified.addAll(directory.plan(files).writes().keySet());
+            return modified.isEmpty() ? Activation.LIVE : restore(installed);
+        });
+        String failure = result.isFailure() ? result.detail() : "";
         boolean repeated = !failure.isEmpty() && failure.equals(repairFailure);
         repairFailure = failure;
         if (repeated || (modified.isEmpty() && failure.isEmpty())) return List.of();
-        String result = failure.isEmpty() ? "restored" : "the repair failed: " + failure;
-        log.accept(
-                (modified.isEmpty() ? "a file" : String.join(", ", modified)) + ": modified on this host; " + result);
-        // The output of a command could quote a secret, so only the log has it.
+        log.accept((modified.isEmpty() ? "a file" : String.join(", ", modified)) + ": modified on this host; "
+                + (failure.isEmpty() ? "restored" : "the repair failed: " + failure)
+                + ". To edit by hand, first create " + directory.pauseFile());
+        List<String> sources = files.entrySet().stream()
+                .filter(each -> modified.isEmpty() || modified.contains(each.getKey()))
+                .map(each -> each.getValue().source())
+                .toList();
+        if (result.effect() == Effect.RESTART_REQUIRED) {
+            if (!state.isFailure()) state = result;
+            outcome.postpone(sources, result::toStatus);
+        }
         String detail = "modified on the host at " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + "; "
                 + (failure.isEmpty() ? "restored" : "the repair failed, see the agent's log");
-        KeyStatus.Effect restored = reloader.verifies(modified) ? KeyStatus.Effect.LIVE : KeyStatus.Effect.UNKNOWN;
-        KeyStatus.Effect effect = failure.isEmpty() ? restored : KeyStatus.Effect.OVERRIDDEN;
-        return files.entrySet().stream()
-                .filter(each -> modified.isEmpty() || modified.contains(each.getKey()))
-                .map(each -> new KeyStatus(each.getValue().source(), effect, detail))
-                .toList();
+        var shown = new Activation(failure.isEmpty() ? result.effect() : Effect.OVERRIDDEN, detail);
+        return sources.stream().map(shown::toStatus).toList();
     }
 
-    /** A step that returns why it failed. */
+    /** A step that works on files. */
     private interface FileStep {
-        Optional<String> run() throws IOException;
+        Activation run() throws IOException;
     }
 
-    private static Optional<String> attempt(FileStep step) {
+    private static Activation attempt(FileStep step) {
         try {
             return step.run();
         } catch (IOException e) {
-            return Optional.of("cannot write the files: " + e.getClass().getSimpleName() + ": " + e.getMessage());
+            return Activation.failed("cannot write the files: " + e.getClass().getSimpleName() + ": " + e.getMessage());
         } catch (AttuneException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Activation.failed(String.valueOf(e.getMessage()));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.template.JsonRenderer;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
@@ -17,10 +18,14 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.Names;
 import dev.attune.model.text.TextFile;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +37,7 @@ public final class FileRenderer {
     private final List<String> order;
     private final List<FilePattern> excluded;
     private final @Nullable String jsonFile;
+    private final Supplier<CompatibilityLevel> level;
 
     /**
      * Creates a renderer.
@@ -40,7 +46,13 @@ public final class FileRenderer {
      * @param excluded the files that only provide keys
      * @param jsonFile the name for the merged keys; null for no such file
      */
-    public FileRenderer(InstanceSpec instance, List<String> order, List<String> excluded, @Nullable String jsonFile) {
+    public FileRenderer(
+            InstanceSpec instance,
+            List<String> order,
+            List<String> excluded,
+            @Nullable String jsonFile,
+            Supplier<CompatibilityLevel> level) {
+        this.level = level;
         this.instance = instance;
         this.order = List.copyOf(order);
         this.excluded = excluded.stream()
@@ -50,11 +62,11 @@ public final class FileRenderer {
     }
 
     /**
-     * Returns the files by their name in the directory.
+     * Returns the files of a snapshot.
      *
      * @throws AttuneException if a secret is not available or a template cannot be rendered
      */
-    Map<String, RenderedFile> render(ConfigSnapshot snapshot) {
+    Rendering render(ConfigSnapshot snapshot) {
         Map<String, FileContent> all = snapshot.files();
         MaskedSecrets.requireNone(all.values());
         List<FileContent> written = all.values().stream()
@@ -68,10 +80,12 @@ public final class FileRenderer {
                         .toList();
         ResolvedKeys keys = new ResolvedKeys(sources);
         Map<String, RenderedFile> files = new TreeMap<>();
+        Set<String> read = new HashSet<>();
         for (FileContent file : written) {
             String name = file.file();
             // A template wins over a plain file, so that either can be released first during a migration.
-            if (TemplateRenderer.isTemplate(name)) files.put(TemplateRenderer.outputName(name), expand(file, keys));
+            if (TemplateRenderer.isTemplate(name))
+                files.put(TemplateRenderer.outputName(name), expand(file, keys, read));
             else files.putIfAbsent(name, new RenderedFile(fillIn(file), hasSecret(file), name));
         }
         if (jsonFile != null && !sources.isEmpty()) {
@@ -80,23 +94,47 @@ public final class FileRenderer {
                         ErrorCode.FAILED_PRECONDITION,
                         jsonFile + ": the application has a file of this name (expected: another name for --json)");
             Map<String, String> values = keys.values();
-            Bytes json = Bytes.utf8(JsonRenderer.render(values, keys.types()));
+            read.addAll(values.keySet());
+            boolean asWritten = level.get().enables(CompatibilityLevel.Behavior.JSON_AS_WRITTEN);
+            Bytes json = Bytes.utf8(JsonRenderer.render(values, keys.parse(), asWritten));
             boolean secret = !values.equals(keys.maskedValues());
             files.put(jsonFile, new RenderedFile(json, secret, sources.get(0).file()));
         }
-        return files;
+        return describeUse(files, all, read.isEmpty() ? read : keys.addDependencies(read));
     }
 
-    private RenderedFile expand(FileContent template, ResolvedKeys keys) {
+    /** @param read the keys that the templates and the JSON file have read */
+    private static Rendering describeUse(
+            Map<String, RenderedFile> files, Map<String, FileContent> all, Set<String> read) {
+        Set<String> used = new HashSet<>(read);
+        Set<String> onlyCopied = new HashSet<>();
+        files.values().forEach(file -> used.add(file.source()));
+        for (FileContent file : all.values()) {
+            Set<String> own = file.keys() == null ? Set.of() : file.keys().keySet();
+            RenderedFile copy = files.get(file.file());
+            boolean copied = copy != null && copy.source().equals(file.file());
+            boolean feedsTemplates = !Collections.disjoint(read, own);
+            if (copied) used.addAll(own);
+            if (copied && feedsTemplates) onlyCopied.addAll(own);
+            if (copied || feedsTemplates) used.addAll(ResolvedKeys.listReferencedKeys(file));
+        }
+        onlyCopied.removeAll(read);
+        return new Rendering(files, used, onlyCopied);
+    }
+
+    /** @param read receives the keys that the template reads */
+    private RenderedFile expand(FileContent template, ResolvedKeys keys, Set<String> read) {
         Map<String, String> values = keys.values();
         Map<String, String> masked = keys.maskedValues();
-        String text = render(template, values);
-        boolean secret = hasSecret(template) || (!masked.equals(values) && !text.equals(render(template, masked)));
+        List<Document> sources = keys.parse();
+        var renderer = new TemplateRenderer(values, sources, instance);
+        String text = renderer.render(template.file(), template.text());
+        read.addAll(renderer.usedKeys());
+        boolean secret = hasSecret(template)
+                || (!masked.equals(values)
+                        && !text.equals(new TemplateRenderer(masked, sources, instance)
+                                .render(template.file(), template.text())));
         return new RenderedFile(Bytes.utf8(text), secret, template.file());
-    }
-
-    private String render(FileContent template, Map<String, String> values) {
-        return new TemplateRenderer(values, instance).render(template.file(), template.text());
     }
 
     private static boolean hasSecret(FileContent file) {

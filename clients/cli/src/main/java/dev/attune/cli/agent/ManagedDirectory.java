@@ -81,6 +81,20 @@ public final class ManagedDirectory implements AutoCloseable {
         return directory.resolve(STATE).resolve("cache");
     }
 
+    /** Returns the file with which an operator pauses the agents of this directory. */
+    Path pauseFile() {
+        return directory.resolve(STATE).resolve("paused");
+    }
+
+    boolean isPaused() {
+        return exists(pauseFile());
+    }
+
+    /** Returns whether a plan with a {@linkplain DirectoryPlan#lockout lockout} must be rejected. */
+    boolean refusesLockouts() {
+        return rules.refusesLockouts();
+    }
+
     /** Returns whether an agent has written files of this application here. */
     public boolean isPopulated() {
         return !managed.isEmpty();
@@ -89,24 +103,26 @@ public final class ManagedDirectory implements AutoCloseable {
     /** Returns the changes that are needed for the wanted files. Fails if a file may not be written. */
     DirectoryPlan plan(Map<String, RenderedFile> files) throws IOException {
         Map<String, DirectoryPlan.Write> writes = new TreeMap<>();
+        String lockout = null;
         for (Map.Entry<String, RenderedFile> each : files.entrySet()) {
             String name = each.getKey();
             RenderedFile file = each.getValue();
             if (!managed.contains(name)) requireUnclaimed(name);
             FileOwnership existing = readOwnership(name);
-            if (file.secret() && warned.add(name))
-                rules.findSecretWarning(name, existing).ifPresent(log);
+            if (file.secret() && warned.add(name)) rules.findSecretWarning(name).ifPresent(log);
             FileOwnership usual =
                     existing != null ? existing : OwnershipRules.findDefault(directory, name, file.secret());
             var write = new DirectoryPlan.Write(file.content(), rules.choose(name, file.secret(), usual));
             if (isInPlace(directory.resolve(name), write)) continue;
             requireWritable(name);
             writes.put(name, write);
+            if (lockout == null && file.secret())
+                lockout = rules.findLockout(name, usual).orElse(null);
         }
         Set<String> removals = new TreeSet<>(managed);
         removals.removeAll(files.keySet());
         removals.removeIf(name -> !exists(directory.resolve(name)) || !hasRealFolders(name));
-        return new DirectoryPlan(new TreeSet<>(files.keySet()), writes, removals);
+        return new DirectoryPlan(new TreeSet<>(files.keySet()), writes, removals, lockout);
     }
 
     private @Nullable FileOwnership readOwnership(String name) throws IOException {
@@ -203,6 +219,10 @@ public final class ManagedDirectory implements AutoCloseable {
     /** Returns the files whose reload has not succeeded yet. */
     Set<String> readUnverified() throws IOException {
         return DiskOperations.readLines(unverified);
+    }
+
+    boolean hasUnverified() {
+        return exists(unverified);
     }
 
     void markUnverified(Set<String> names) throws IOException {

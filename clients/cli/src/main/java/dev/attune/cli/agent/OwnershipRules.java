@@ -1,6 +1,7 @@
 package dev.attune.cli.agent;
 
 import dev.attune.cli.agent.FileOwnership.Owner;
+import dev.attune.config.settings.CompatibilityLevel;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the mode and owner of a file: as the options say, else as the existing file has them. */
@@ -25,13 +27,16 @@ public final class OwnershipRules {
 
     private final FileRules<Set<PosixFilePermission>> modes;
     private final FileRules<Owner> owners;
+    private final Supplier<CompatibilityLevel> level;
 
     /** Parses the options. {@code mode} and {@code owner} are null if they were not given. */
     public OwnershipRules(
             @Nullable String mode,
             Map<String, String> fileModes,
             @Nullable String owner,
-            Map<String, String> fileOwners) {
+            Map<String, String> fileOwners,
+            Supplier<CompatibilityLevel> level) {
+        this.level = level;
         modes = new FileRules<>("mode", mode, fileModes, OwnershipRules::parseMode);
         owners = new FileRules<>("owner", owner, fileOwners, OwnershipRules::parseOwner);
     }
@@ -74,16 +79,27 @@ public final class OwnershipRules {
     }
 
     /** Returns what the operator should know about the mode of a file with a secret. */
-    Optional<String> findSecretWarning(String name, @Nullable FileOwnership existing) {
+    Optional<String> findSecretWarning(String name) {
         if (modes.findSpecific(name).isPresent()) return Optional.empty();
         Optional<Set<PosixFilePermission>> general = modes.find(name);
         if (general.isPresent() && isPublic(general.get()))
             return Optional.of("warning: " + name + " has a secret, and --mode lets every user read it. Add"
                     + " --file-mode " + name + "=0640");
-        if (general.isEmpty() && existing != null && isPublic(existing.mode()))
-            return Optional.of(name + " has a secret, so only its owner and group may read it now. If the program"
-                    + " is neither, add --file-owner " + name + "=:GROUP");
         return Optional.empty();
+    }
+
+    /** Returns which option is missing, if a secret closes a file to other users and the program may be one of them. */
+    Optional<String> findLockout(String name, FileOwnership usual) {
+        if (!isPublic(usual.mode())
+                || modes.find(name).isPresent()
+                || owners.find(name).isPresent()) return Optional.empty();
+        return Optional.of(name + " has a secret, so only its owner and group may read it, which can lock the program"
+                + " out. Start the agent with --file-owner '" + name
+                + "=:GROUP' and the program's group, or with --preset");
+    }
+
+    boolean refusesLockouts() {
+        return level.get().enables(CompatibilityLevel.Behavior.SECRETS_NEED_OWNER);
     }
 
     private static boolean isPublic(Set<PosixFilePermission> mode) {

@@ -20,14 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a program with the configuration in its environment, and restarts it when the configuration changes. A release
- * counts as applied only if the new process stays up. Otherwise the program is started with the earlier values again.
+ * counts as applied only if the {@link StartVerifier} finds the new process back. Otherwise the program is started with the earlier values again.
  * The methods of the participant are called on one thread at a time.
  */
 public final class ProcessAgent implements ConfigParticipant {
@@ -44,7 +43,10 @@ public final class ProcessAgent implements ConfigParticipant {
     // The process whose exit ends the command; null during a restart.
     private volatile @Nullable Process watched;
     private @Nullable Map<String, String> running;
-    private volatile @Nullable String startFailure;
+    private volatile long startedNanos;
+    private volatile Consumer<Throwable> failureReporter = failure -> {};
+    // The result of the restart that gave the running process its variables.
+    private Activation lastRestart = Activation.LIVE;
 
     /**
      * How changes are applied.
@@ -53,16 +55,23 @@ public final class ProcessAgent implements ConfigParticipant {
      * @param restart whether a change restarts the program
      * @param signal sent on a change if the program is not restarted; null for none
      * @param splay the longest random delay before a change is applied
-     * @param settle how long a new process must stay up
      */
     public record Settings(
             String prefix,
             boolean restart,
             @Nullable String signal,
             Duration splay,
-            Duration settle,
             ShellCommand check,
-            ShellCommand health) {}
+            StartVerifier verifier) {}
+
+    /** The cause of a failed start. The server shows the name of this class. */
+    private static final class ProgramFailure extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        ProgramFailure(String reason) {
+            super(reason);
+        }
+    }
 
     /** @param files the files that were selected, in order of precedence; empty for all */
     public ProcessAgent(
@@ -83,9 +92,20 @@ public final class ProcessAgent implements ConfigParticipant {
         return exitCode;
     }
 
-    /** Returns why the first process did not stay up, if it did not. */
-    public Optional<IOException> findStartFailure() {
-        return Optional.ofNullable(startFailure).map(IOException::new);
+    /** Sets the receiver of failed restarts. It is called before the program starts with the earlier values. */
+    public void onStartFailure(Consumer<Throwable> reporter) {
+        failureReporter = reporter;
+    }
+
+    /** Returns the failure of a program that has exited with an error while it may still have been starting. */
+    public Optional<Throwable> findStartFailure() {
+        Process process = watched;
+        if (process == null || process.isAlive() || process.exitValue() == 0) return Optional.empty();
+        // After SIGINT or SIGTERM, somebody has stopped it.
+        if (process.exitValue() == 130 || process.exitValue() == 143) return Optional.empty();
+        if (System.nanoTime() - startedNanos > settings.verifier.timeout().toNanos()) return Optional.empty();
+        return Optional.of(
+                new ProgramFailure(settings.verifier.describeExit(process).detail()));
     }
 
     @Override
@@ -138,20 +158,7 @@ public final class ProcessAgent implements ConfigParticipant {
 
     @Override
     public List<KeyStatus> keyStatuses(ConfigChange change) {
-        // The SDK knows which file takes precedence for a key whose merged value has not changed.
-        Set<String> changed = change.changedKeys();
-        return outcome.statuses().stream()
-                .filter(each -> each.effect() != KeyStatus.Effect.LIVE
-                        || changed.contains(each.key())
-                        || !isInSeveralFiles(change, each.key()))
-                .toList();
-    }
-
-    private static boolean isInSeveralFiles(ConfigChange change, String key) {
-        return change.after().files().values().stream()
-                        .filter(file -> file.keys() != null && file.keys().containsKey(key))
-                        .count()
-                > 1;
+        return outcome.statuses(change);
     }
 
     private KeyStatus statusOf(
@@ -179,8 +186,8 @@ public final class ProcessAgent implements ConfigParticipant {
                                 running.get(variable), variables.values().get(variable)));
     }
 
-    private static KeyStatus toStatus(String name, boolean live) {
-        if (live) return new KeyStatus(name, KeyStatus.Effect.LIVE);
+    private KeyStatus toStatus(String name, boolean live) {
+        if (live) return lastRestart.toStatus(name);
         return new KeyStatus(
                 name, KeyStatus.Effect.RESTART_REQUIRED, "the environment of a running process cannot change");
     }
@@ -194,45 +201,53 @@ public final class ProcessAgent implements ConfigParticipant {
         Thread.sleep(ThreadLocalRandom.current().nextLong(settings.splay.toMillis() + 1));
         if (signal == null) return restart(variables, previous);
         program.signal(signal);
-        return verify(Objects.requireNonNull(watched), previous);
+        return settings.verifier.checkBriefly(Objects.requireNonNull(watched), previous);
     }
 
     private Optional<String> restart(Map<String, String> variables, Map<String, String> previous)
             throws IOException, InterruptedException {
         log.accept("attune: configuration changed; restarting " + program.name());
+        StartVerifier.Baseline before = settings.verifier.measure(previous);
         watched = null;
         program.stop();
-        Optional<String> failure;
+        Activation result;
         try {
-            Process process = program.start(variables);
-            failure = verify(process, variables);
-            if (failure.isEmpty()) {
+            Process process = start(variables);
+            result = settings.verifier.verify(process, variables, before);
+            if (!result.isFailure()) {
+                log.accept("attune: restarted " + program.name() + ": " + result.detail());
+                lastRestart = result;
                 watch(process, variables);
-                return failure;
+                return Optional.empty();
             }
         } catch (IOException e) {
-            failure = Optional.of(String.valueOf(e.getMessage()));
+            result = Activation.failed(String.valueOf(e.getMessage()));
         }
-        log.accept("attune: " + failure.get() + "; restarting it with the earlier values");
+        // A program that is stopped together with this command has not failed, so nothing may be reported.
+        program.blockIfShutDown();
+        log.accept("attune: " + result.detail() + "; restarting it with the earlier values");
+        failureReporter.accept(new ProgramFailure(result.detail()));
         program.stop();
-        return Optional.of(failure.get()
-                + startWatched(previous)
-                        .map(reason -> "; with the earlier values, " + reason)
-                        .orElse("; it runs with the earlier values"));
+        Process earlier = start(previous);
+        watch(earlier, previous);
+        Activation back = settings.verifier.awaitReady(earlier, previous, before);
+        return Optional.of(result.detail()
+                + (back.isFailure()
+                        ? "; with the earlier values, " + back.detail()
+                        : "; it was started with the earlier values"));
     }
 
-    /** A program that finishes its work at once has not failed. */
+    /** A program that finishes its work at once has not failed, nor has one that is still starting. */
     private Optional<String> startFirst(Map<String, String> variables) throws IOException, InterruptedException {
-        Optional<String> failure = startWatched(variables);
-        Process process = Objects.requireNonNull(watched);
-        if (!process.isAlive() && process.exitValue() != 0) startFailure = failure.orElse(null);
-        return !process.isAlive() && process.exitValue() == 0 ? Optional.empty() : failure;
+        Process process = start(variables);
+        watch(process, variables);
+        Optional<String> failure = settings.verifier.checkBriefly(process, variables);
+        return process.isAlive() || process.exitValue() == 0 ? Optional.empty() : failure;
     }
 
-    private Optional<String> startWatched(Map<String, String> variables) throws IOException, InterruptedException {
-        Process process = program.start(variables);
-        watch(process, variables);
-        return verify(process, variables);
+    private Process start(Map<String, String> variables) throws IOException {
+        startedNanos = System.nanoTime();
+        return program.start(variables);
     }
 
     private void watch(Process process, Map<String, String> variables) {
@@ -241,13 +256,5 @@ public final class ProcessAgent implements ConfigParticipant {
         process.onExit().thenAccept(exited -> {
             if (exited.equals(watched)) exitCode.complete(exited.exitValue());
         });
-    }
-
-    /** Returns why a process does not count as up. */
-    private Optional<String> verify(Process process, Map<String, String> variables) throws InterruptedException {
-        Optional<String> unhealthy = process.waitFor(settings.settle.toMillis(), TimeUnit.MILLISECONDS)
-                ? Optional.empty()
-                : settings.health.runUntilSuccess(WORKING_DIRECTORY, variables);
-        return process.isAlive() ? unhealthy : Optional.of(program.name() + " exited with code " + process.exitValue());
     }
 }

@@ -89,13 +89,13 @@ public final class ReleaseChecker {
                         .anyMatch(file -> file.content().toUtf8().contains(directory + "/"));
         return mixesVersions
                 || checkLive(plan.changed())
-                        .filter(live -> normalize(live).equals(normalize(failure)))
+                        .filter(live -> isSameFailure(live, failure))
                         .isPresent();
     }
 
     /** Times and process ids differ between runs. */
-    private static String normalize(String failure) {
-        return failure.replaceAll("[0-9]+", "0");
+    static boolean isSameFailure(String one, String other) {
+        return one.replaceAll("[0-9]+", "0").equals(other.replaceAll("[0-9]+", "0"));
     }
 
     private Optional<String> runMounted(ShellCommand script, DirectoryPlan plan, Set<String> changed)

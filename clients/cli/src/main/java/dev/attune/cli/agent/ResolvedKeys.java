@@ -1,7 +1,5 @@
 package dev.attune.cli.agent;
 
-import dev.attune.config.edit.KeyOutline;
-import dev.attune.config.edit.LiteralType;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
@@ -11,16 +9,21 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.Placeholders;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Merges and resolves the keys of an instance's files. Unlike the SDK, it never takes a placeholder from the environment:
  * the agent's variables include its token, and the result would differ from the server's preview.
  */
 final class ResolvedKeys {
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^#}]*#([^:}]+)");
+
     private final List<FileContent> files;
 
     /** @param files highest precedence first */
@@ -49,7 +52,36 @@ final class ResolvedKeys {
                         && replacement.contains(each.getValue()));
     }
 
+    /** Returns these keys, and those that their placeholders name. */
+    Set<String> addDependencies(Set<String> keys) {
+        Map<String, String> merged = merge(FileLayer::replaced);
+        Set<String> all = new HashSet<>(keys);
+        Placeholders placeholders = new Placeholders(name -> {
+            all.add(name);
+            return merged.get(name);
+        });
+        for (String key : keys) placeholders.resolve(merged.getOrDefault(key, ""));
+        return all;
+    }
+
+    /** Returns the keys that a file's references to other files name. The node has replaced these. */
+    static List<String> listReferencedKeys(FileContent file) {
+        return file.layers().stream()
+                .flatMap(layer -> layer.replaced().keySet().stream())
+                .flatMap(piece -> REFERENCE.matcher(piece).results())
+                .map(found -> found.group(1))
+                .toList();
+    }
+
     private Map<String, String> resolve(Function<FileLayer, Map<String, String>> replacements) {
+        Map<String, String> merged = merge(replacements);
+        Placeholders placeholders = new Placeholders(merged::get);
+        Map<String, String> resolved = new LinkedHashMap<>(merged);
+        resolved.replaceAll((key, value) -> placeholders.resolve(value).text());
+        return resolved;
+    }
+
+    private Map<String, String> merge(Function<FileLayer, Map<String, String>> replacements) {
         MergedKeys merged = new MergedKeys();
         for (FileContent file : files) {
             Map<String, String> keys = file.keys();
@@ -66,23 +98,15 @@ final class ResolvedKeys {
                             .keys());
             }
         }
-        Placeholders placeholders = new Placeholders(merged.keys()::get);
-        Map<String, String> resolved = new LinkedHashMap<>(merged.keys());
-        resolved.replaceAll((key, value) -> placeholders.resolve(value).text());
-        return resolved;
+        return merged.keys();
     }
 
-    /** Returns the type that each key has in the file that provides it. */
-    Map<String, LiteralType> types() {
-        Map<String, LiteralType> types = new HashMap<>();
-        for (FileContent file : files)
-            for (FileLayer layer : file.layers()) {
-                Map<String, String> keys = layer.keys();
-                if (keys == null) continue;
-                // The outline also lists the documents for other profiles.
-                for (KeyOutline.Entry each : KeyOutline.of(Document.of(layer, ParseLimits.DEFAULT)))
-                    if (each.value().equals(keys.get(each.key()))) types.putIfAbsent(each.key(), each.type());
-            }
-        return types;
+    /** Returns the files and their imports, highest precedence first. */
+    List<Document> parse() {
+        return files.stream()
+                .flatMap(file -> file.layers().stream())
+                .filter(layer -> layer.keys() != null)
+                .map(layer -> Document.of(layer, ParseLimits.DEFAULT))
+                .toList();
     }
 }

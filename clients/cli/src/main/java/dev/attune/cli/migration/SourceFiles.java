@@ -43,6 +43,8 @@ public final class SourceFiles {
 
     private final String name;
     private final SortedMap<String, byte[]> files = new TreeMap<>();
+    // The targets of the files that were read through a symbolic link.
+    private final SortedMap<String, String> links = new TreeMap<>();
     private final List<SkippedFile> skipped = new ArrayList<>();
     private final List<SkippedFile> refused = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -122,6 +124,17 @@ public final class SourceFiles {
         return skipped;
     }
 
+    /**
+     * Leaves out the links to files that are imported too. An agent would replace such a link with a copy, which edits of
+     * the target no longer reach. A target in a hidden folder, as in a mounted ConfigMap, is only storage for its link.
+     */
+    void skipLinksToOwnFiles() {
+        links.forEach((link, target) -> {
+            if (files.containsKey(target) && !FolderLayout.isInHiddenFolder(target) && files.remove(link) != null)
+                skip(link, "a symbolic link to " + target + ", which is imported");
+        });
+    }
+
     private void folder(Path root) throws IOException {
         Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new FolderReader(root));
     }
@@ -142,10 +155,12 @@ public final class SourceFiles {
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            if (admit(file) && attributes.isRegularFile())
-                try (InputStream in = Files.newInputStream(file)) {
-                    add(relative(file), in);
-                }
+            if (!admit(file) || !attributes.isRegularFile()) return FileVisitResult.CONTINUE;
+            try (InputStream in = Files.newInputStream(file)) {
+                add(relative(file), in);
+            }
+            Path target = file.toRealPath();
+            if (!target.equals(file)) links.put(relative(file), relative(target));
             return FileVisitResult.CONTINUE;
         }
 

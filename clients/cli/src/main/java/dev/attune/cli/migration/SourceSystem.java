@@ -35,6 +35,7 @@ public enum SourceSystem {
     /** Reads a source that holds the files of one application. Their paths are their names. */
     public static ImportedEnvironment readApplication(ImportOptions options, SourceFiles source, String application) {
         exclude(options, source);
+        source.skipLinksToOwnFiles();
         return AttuneExport.readApplication(options, source, application);
     }
 

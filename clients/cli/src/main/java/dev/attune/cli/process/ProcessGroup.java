@@ -83,7 +83,7 @@ public final class ProcessGroup {
         }
     }
 
-    private Set<ProcessHandle> members() {
+    Set<ProcessHandle> members() {
         Set<ProcessHandle> members = new LinkedHashSet<>();
         if (leader.isAlive()) {
             members.add(leader.toHandle());

@@ -82,6 +82,11 @@ public record ShellCommand(String role, @Nullable String script, Duration timeou
         }
     }
 
+    /** Returns only the output from a failure of {@link #run}, if it has any. */
+    public static String stripCause(String failure) {
+        return failure.replaceFirst("^the \\w+ command exited with code \\d+: ", "");
+    }
+
     private record Failure(String cause, String output) {}
 
     private Optional<Failure> attempt(ProcessBuilder builder, List<String> command, long timeoutNanos)

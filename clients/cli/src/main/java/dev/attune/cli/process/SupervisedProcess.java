@@ -107,9 +107,20 @@ public final class SupervisedProcess {
         }
     }
 
+    /** Blocks until this process exits, if {@link #shutDown} was called. */
+    public synchronized void blockIfShutDown() throws InterruptedException {
+        while (closed) wait();
+    }
+
     /** Leaves the processes running that the program has left behind. */
     public void release() {
         group = null;
+    }
+
+    /** Returns the TCP ports on which the program and its child processes listen. */
+    public Set<Integer> findListeningPorts() {
+        ProcessGroup running = group;
+        return running == null ? Set.of() : ListeningPorts.find(running.members());
     }
 
     /** Sends a signal such as {@code HUP} to the program. */

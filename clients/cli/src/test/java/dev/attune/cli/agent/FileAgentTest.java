@@ -7,6 +7,7 @@ import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.client.config.InMemoryConfig;
 import dev.attune.config.format.Document;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
@@ -47,6 +48,9 @@ final class FileAgentTest {
     private final Map<String, String> fileReloads = new HashMap<>();
     private Path conf;
     private @Nullable String jsonFile;
+    private @Nullable String health;
+    private List<String> excluded = List.of();
+    private CompatibilityLevel level = CompatibilityLevel.NEWEST;
     private long revision = 1;
 
     @BeforeEach
@@ -116,11 +120,11 @@ final class FileAgentTest {
         Files.writeString(conf.resolve("a.conf"), "typo");
         Files.delete(conf.resolve("b.conf"));
 
-        assertThat(agent.repair()).extracting(KeyStatus::key).containsExactly("a.conf", "b.conf");
+        assertThat(agent.maintain()).extracting(KeyStatus::key).containsExactly("a.conf", "b.conf");
 
         assertThat(conf.resolve("a.conf")).hasContent("1");
         assertThat(conf.resolve("b.conf")).hasContent("1");
-        assertThat(agent.repair()).isEmpty();
+        assertThat(agent.maintain()).isEmpty();
     }
 
     @Test
@@ -160,6 +164,7 @@ final class FileAgentTest {
     void mode_isKeptOrGiven_andASecretIsPrivate() throws IOException {
         for (String name : List.of("kept.conf", "secret.conf", "plain", "leak")) create(name, "rw-r--r--");
         fileModes.put("*.sh", "0755");
+        level = new CompatibilityLevel(2);
         start(null, null);
 
         release(Map.of(
@@ -176,6 +181,7 @@ final class FileAgentTest {
                 .containsOnly("rw-r-----");
         assertThat(mode("bin/run.sh")).isEqualTo("rwxr-xr-x");
         assertThat(conf.resolve("leak")).hasContent("s3cret");
+        assertThat(status("secret.conf")).startsWith("unknown").contains("--file-owner");
         assertThat(conf.resolve(".attune/prod~web/original/kept.conf.bak")).hasContent("original");
     }
 
@@ -228,7 +234,7 @@ final class FileAgentTest {
                 .content()
                 .isEqualToIgnoringWhitespace(
                         """
-                        {"db": "db: 1", "home": "${HOME}", "size": 5, "zip": "7", "tls": false,
+                        {"db": "db: 1", "home": "${HOME}", "size": 5, "zip": "7", "tls": "off",
                          "hosts": ["a"], "none": [], "pool": {"url": "db: 1/x"}}
                         """);
     }
@@ -294,7 +300,7 @@ final class FileAgentTest {
 
     @Test
     void retry_appliesAReleaseThatFailedOrWasRejected() throws IOException {
-        start("cat a.conf && test -e " + root + "/valid", "test -e ../running");
+        start("cat a.conf && test -e " + root + "/valid", "test -e ../running || test ! -e a.conf");
         release(Map.of("a.conf", "one"));
         assertThat(source.config().rejectedUpdate()).isPresent();
 
@@ -310,6 +316,97 @@ final class FileAgentTest {
     }
 
     @Test
+    void secretInAPublicFile_isRejectedUntilItsModeOrOwnerIsGiven() throws IOException {
+        create("a.conf", "rw-r--r--");
+        create("b.conf", "rw-r--r--");
+        fileModes.put("b.conf", "0640");
+        start(null, null);
+
+        release(Map.of("b.conf", SECRET));
+        release(Map.of("a.conf", SECRET, "b.conf", SECRET));
+
+        assertThat(rejection()).contains("--file-owner 'a.conf=:GROUP'");
+        assertThat(conf.resolve("a.conf")).hasContent("original");
+        assertThat(conf.resolve("b.conf")).hasContent("s3cret");
+    }
+
+    @Test
+    void programThatIsDown_getsTheFiles_andIsLiveOnlyWhenItIsBack() throws IOException {
+        Path running = Files.createFile(root.resolve("running"));
+        FileAgent agent = start("! grep typo a.yaml", "test -e ../running");
+        release(Map.of("a.yaml", "n: 1"));
+        Files.delete(running);
+
+        release(Map.of("a.yaml", "n: 2"));
+        assertThat(conf.resolve("a.yaml")).hasContent("n: 2");
+        release(Map.of("a.yaml", "n: 3"));
+        assertThat(status("n")).startsWith("restart_required the program is not running");
+        assertThat(agent.maintain()).isEmpty();
+
+        Files.createFile(running);
+        agent.maintain().forEach(source.config()::reportFileStatus);
+        assertThat(status("n")).isEqualTo("live ");
+    }
+
+    @Test
+    void releaseThatKillsAHealthyProgram_isUndone_butARepairStays() throws IOException {
+        Files.createFile(root.resolve("running"));
+        health = "test -e ../running";
+        start(null, "! grep fatal a.conf || rm ../running");
+        release(Map.of("a.conf", "one"));
+
+        release(Map.of("a.conf", "fatal"));
+        assertThat(conf.resolve("a.conf")).hasContent("one");
+        assertThat(status("a.conf")).startsWith("failed");
+
+        release(Map.of("a.conf", "repaired"));
+        assertThat(conf.resolve("a.conf")).hasContent("repaired");
+        assertThat(status("a.conf")).startsWith("restart_required");
+    }
+
+    @Test
+    void pausedAgent_changesAndRejectsNothing_andCatchesUp() throws IOException {
+        FileAgent agent = start("! grep typo a.conf", "true");
+        release(Map.of("a.conf", "one"));
+        Path pause = Files.createFile(conf.resolve(".attune/paused"));
+        Files.writeString(conf.resolve("a.conf"), "by hand");
+
+        assertThat(agent.maintain()).extracting(KeyStatus::effect).containsExactly(KeyStatus.Effect.OVERRIDDEN);
+        release(Map.of("a.conf", "typo"));
+        assertThat(source.config().rejectedUpdate()).isEmpty();
+        release(Map.of("a.conf", "two"));
+        assertThat(conf.resolve("a.conf")).hasContent("by hand");
+        assertThat(status("a.conf")).isEqualTo("overridden the agent is paused on this host");
+
+        Files.delete(pause);
+        agent.maintain().forEach(source.config()::reportFileStatus);
+        assertThat(conf.resolve("a.conf")).hasContent("two");
+        assertThat(status("a.conf")).isEqualTo("live ");
+    }
+
+    @Test
+    void keyThatReachesNoFile_isNotRead() throws IOException {
+        excluded = List.of("v.yaml");
+        FileAgent agent = start(null, "true");
+        String template = "{{url}} {{extra?}}";
+        release(Map.of("v.yaml", "url: ${host}/x\nhost: a\nextra: 1", "a.attune.mustache", template));
+
+        release(Map.of("v.yaml", "url: ${host}/x\nhost: b\nhots: c", "a.attune.mustache", template));
+
+        assertThat(List.of(status("host"), status("extra"))).containsOnly("live ");
+        assertThat(status("hots")).startsWith("not_read");
+        assertThat(agent.usedKeys()).contains("url", "host").doesNotContain("hots");
+    }
+
+    private String status(String key) {
+        return source.config().keyStatuses().stream()
+                .filter(each -> each.key().equals(key))
+                .map(each -> each.effect().label() + " " + each.detail())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
     void retries_backOff() {
         var schedule = new RetrySchedule(4);
 
@@ -318,7 +415,7 @@ final class FileAgentTest {
     }
 
     private ManagedDirectory open(String application) throws IOException {
-        var rules = new OwnershipRules(null, fileModes, null, Map.of());
+        var rules = new OwnershipRules(null, fileModes, null, Map.of(), () -> level);
         directories.add(new ManagedDirectory(conf, application, rules, line -> {}));
         return directories.get(directories.size() - 1);
     }
@@ -326,19 +423,25 @@ final class FileAgentTest {
     private FileAgent start(@Nullable String check, @Nullable String reload) throws IOException {
         ManagedDirectory directory = open("prod/web");
         var agent = new FileAgent(
-                new FileRenderer(INSTANCE, List.of(), List.of(), jsonFile),
+                new FileRenderer(INSTANCE, List.of(), excluded, jsonFile, () -> level),
                 directory,
                 new ReleaseChecker(directory, command("check", check), List.of("false"), line -> {}),
                 new ServiceReloader(
+                        directory,
                         new FileRules<>("reload", reload, fileReloads, (option, script) -> command("reload", script)),
-                        command("health", null)),
+                        new ServiceReloader.Probes(
+                                "the program",
+                                command("status", null),
+                                command("health", health),
+                                command("status", null)),
+                        Duration.ZERO),
                 line -> {});
         source.config().participate(agent);
         return agent;
     }
 
     private static ShellCommand command(String role, @Nullable String script) {
-        return new ShellCommand(role, script, Duration.ofMinutes(1), line -> {});
+        return new ShellCommand(role, script, Duration.ofSeconds(role.equals("health") ? 2 : 60), line -> {});
     }
 
     private void create(String name, String mode) throws IOException {

@@ -79,6 +79,18 @@ final class SourceFilesTest {
     }
 
     @Test
+    void linkToAnotherFileOfTheApplication_isSkipped() throws Exception {
+        Path source = Sources.folder(folder.resolve("in"), Map.of("available/a", "1", "enabled/b", "2"));
+        Files.createSymbolicLink(source.resolve("enabled/a"), source.resolve("available/a"));
+
+        ImportedEnvironment imported =
+                SourceSystem.readApplication(ImportOptions.of("prod"), SourceFiles.read(source), "web");
+
+        assertThat(Sources.texts(imported)).containsOnlyKeys("web/default/available/a", "web/default/enabled/b");
+        assertThat(Sources.skipped(imported)).containsOnlyKeys("enabled/a");
+    }
+
+    @Test
     void whatIsNoZip_isRefusedWithItsName() throws Exception {
         Path text = Files.writeString(folder.resolve("notes.txt"), "hello");
 

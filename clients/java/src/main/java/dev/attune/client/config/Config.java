@@ -129,7 +129,8 @@ public final class Config implements AutoCloseable {
 
     /**
      * Reports the status of a whole file outside a release, for example after a local edit. The key of the status is
-     * the file name. The status lasts until the next release of that file, and does not replace a failure.
+     * the file name. The status lasts until the next release of that file, and does not replace a failure. The
+     * status of a config key replaces the one that a release gave it.
      */
     public void reportFileStatus(KeyStatus status) {
         feed.reporter().recordFileStatus(status);

@@ -104,6 +104,13 @@ final class KeyStatusTable {
                 .put(status.key(), new Entry(status, 0, Optional.empty(), true));
     }
 
+    /** Replaces the status of a key that has one. */
+    void replaceStatus(KeyStatus status) {
+        for (Map<String, Entry> entries : files.values())
+            entries.computeIfPresent(
+                    status.key(), (key, former) -> new Entry(status, former.generation, former.running, former.latest));
+    }
+
     /** Starts a new release of a file: the statuses so far become earlier ones, or are dropped. */
     private Map<String, Entry> startRelease(String file) {
         Map<String, Entry> entries = files.computeIfAbsent(file, none -> new LinkedHashMap<>());

@@ -97,8 +97,8 @@ final class Reporter {
     }
 
     synchronized void recordFileStatus(KeyStatus status) {
-        if (!states.containsKey(status.key())) return;
-        table.recordFileStatus(status);
+        if (states.containsKey(status.key())) table.recordFileStatus(status);
+        else table.replaceStatus(status);
         markDue();
     }
 
@@ -120,6 +120,8 @@ final class Reporter {
     /** Records the outcome of a change that is active. Returns the statuses that were reported for its keys. */
     synchronized List<KeyStatus> recordApplied(ConfigChange change, ApplyResult result, long generation) {
         List<KeyStatus> statuses = table.record(change, result, generation);
+        // A supervisor knows what its program runs with, which may be nothing.
+        if (restores) result.statuses().values().forEach(table::replaceStatus);
         active = change.after();
         Map<String, FileContent> files = change.after().files();
         Set<String> changed = change.changedFiles();

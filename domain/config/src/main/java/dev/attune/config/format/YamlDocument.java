@@ -107,6 +107,37 @@ final class YamlDocument {
                 : new YamlDocument(new FlatKeys(limits), YamlScalar::text, limits).tree(root.node, 1);
     }
 
+    /** Returns the document with its names and numbers as they are written. */
+    static WrittenNode toWritten(Root root, ParseLimits limits) {
+        return root.node == null
+                ? new WrittenNode(WrittenNode.Kind.MAP, "", "", Map.of())
+                : new YamlDocument(new FlatKeys(limits), YamlScalar::text, limits).toWritten(root.node, "", 1);
+    }
+
+    private WrittenNode toWritten(Node node, String path, int depth) {
+        visit(node, depth);
+        if (node instanceof ScalarNode scalar) {
+            boolean number = scalar.getTag().equals(Tag.INT) || scalar.getTag().equals(Tag.FLOAT);
+            return new WrittenNode(
+                    WrittenNode.kindOf(YamlScalar.tree(scalar)), path, number ? scalar.getValue() : "", Map.of());
+        }
+        budget.countContainers(1);
+        Map<String, WrittenNode> members = new LinkedHashMap<>();
+        if (node instanceof SequenceNode sequence) {
+            for (Node each : sequence.getValue())
+                members.put(
+                        Integer.toString(members.size()),
+                        toWritten(each, FlatKeys.element(path, members.size()), depth + 1));
+            return new WrittenNode(WrittenNode.Kind.LIST, path, "", members);
+        }
+        forEachEntry(
+                (MappingNode) node,
+                depth,
+                (name, value) -> members.put(
+                        value.name, toWritten(value.node, FlatKeys.child(path, name, place(value.mark)), depth + 1)));
+        return new WrittenNode(WrittenNode.Kind.MAP, path, "", members);
+    }
+
     private JsonNode tree(Node node, int depth) {
         visit(node, depth);
         if (!(node instanceof ScalarNode)) budget.countContainers(1);

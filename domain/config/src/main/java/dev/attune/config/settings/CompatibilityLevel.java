@@ -44,6 +44,12 @@ public record CompatibilityLevel(int number) {
                 2,
                 "{secret} without a value keeps the stored value, and apply deletes a secret only if --delete-secret names it."),
         FLAG_VARIANTS_CHECKED(2, "A flag whose targeting names an unknown variant is refused."),
+        TEMPLATES_CHECKED(3, "A template with a syntax error is refused."),
+        JSON_AS_WRITTEN(
+                3, "The agent's JSON file keeps names with dots whole, and values such as 0660 and off as strings."),
+        SECRETS_NEED_OWNER(
+                3,
+                "The agent rejects a secret in a file that every user can read, until it has an owner or mode for it."),
         SILENCE_REFUSES(3, "A checked write is refused if no connected instance of an application votes on it."),
         OLD_ROLLBACKS_GATED(
                 3, "A rollback further than the previous release needs approvals, and is refused in a freeze."),

@@ -1,7 +1,8 @@
 package dev.attune.config.template;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.attune.config.edit.LiteralType;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.WrittenNode.Kind;
 import dev.attune.config.record.JsonFactories;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -12,28 +13,30 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Writes flattened config keys as one nested JSON object. */
+/** Writes merged config keys as one nested JSON object. */
 public final class JsonRenderer {
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
-    private static final Set<String> TRUE = Set.of("true", "yes", "on", "y");
+    private static final Set<String> TRUE = Set.of("true", "yes", "on");
+    private static final Set<String> JSON_BOOLEANS = Set.of("true", "false");
 
     private final JsonGenerator json;
-    private final Map<String, LiteralType> types;
+    private final boolean asWritten;
 
-    private JsonRenderer(JsonGenerator json, Map<String, LiteralType> types) {
+    private JsonRenderer(JsonGenerator json, boolean asWritten) {
         this.json = json;
-        this.types = types;
+        this.asWritten = asWritten;
     }
 
     /**
-     * Returns the JSON document.
+     * Returns the JSON document. A number or boolean that JSON cannot spell, such as {@code 0660} or {@code NO}, is a string.
      *
-     * @param types the type that each key has in its file. Other keys are strings, as are numbers that JSON cannot spell
+     * @param files the files that the keys come from, highest precedence first
+     * @param asWritten false to split names at their dots, and to convert such numbers and booleans
      */
-    public static String render(Map<String, String> keys, Map<String, LiteralType> types) {
+    public static String render(Map<String, String> keys, List<Document> files, boolean asWritten) {
         StringWriter output = new StringWriter();
         try (JsonGenerator json = JsonFactories.builder().build().createGenerator(output)) {
-            new JsonRenderer(json.useDefaultPrettyPrinter(), types).writeObject(KeyTree.of(keys));
+            new JsonRenderer(json.useDefaultPrettyPrinter(), asWritten).writeObject(KeyTree.of(keys, files));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -41,10 +44,10 @@ public final class JsonRenderer {
     }
 
     private void write(KeyTree node) throws IOException {
-        String value = node.value();
+        String value = asWritten ? node.value() : node.convertedValue();
         List<KeyTree> elements = node.elements();
         if (value != null) {
-            writeValue(value, types.getOrDefault(node.key(), LiteralType.STRING));
+            writeValue(value, node.kind());
         } else if (elements.isEmpty()) {
             writeObject(node);
         } else {
@@ -62,18 +65,20 @@ public final class JsonRenderer {
 
     /** With both {@code a} and {@code a.b}, as properties allow, the second keeps its dot. */
     private void writeFields(KeyTree node, String prefix) throws IOException {
-        for (KeyTree child : node.children()) {
-            json.writeFieldName(prefix + child.name());
-            write(child);
-            if (child.value() != null) writeFields(child, prefix + child.name() + ".");
+        for (Map.Entry<String, KeyTree> each : (asWritten ? node.members() : node.children()).entrySet()) {
+            json.writeFieldName(prefix + each.getKey());
+            write(each.getValue());
+            if (each.getValue().value() != null) writeFields(each.getValue(), prefix + each.getKey() + ".");
         }
     }
 
-    private void writeValue(String value, LiteralType type) throws IOException {
-        if (type == LiteralType.NUMBER && NUMBER.matcher(value).matches()) json.writeNumber(value);
-        else if (type == LiteralType.BOOLEAN) json.writeBoolean(TRUE.contains(value.toLowerCase(Locale.ROOT)));
-        else if (type == LiteralType.NULL) json.writeNull();
-        else if (type == LiteralType.LIST) json.writeRawValue("[]");
+    private void writeValue(String value, Kind kind) throws IOException {
+        String word = value.toLowerCase(Locale.ROOT);
+        if (kind == Kind.NUMBER && NUMBER.matcher(value).matches()) json.writeNumber(value);
+        else if (kind == Kind.BOOLEAN && (!asWritten || JSON_BOOLEANS.contains(word)))
+            json.writeBoolean(TRUE.contains(word));
+        else if (kind == Kind.NULL) json.writeNull();
+        else if (kind == Kind.LIST && value.isEmpty()) json.writeRawValue("[]");
         else json.writeString(value);
     }
 }

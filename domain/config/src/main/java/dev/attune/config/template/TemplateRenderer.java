@@ -2,6 +2,8 @@ package dev.attune.config.template;
 
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
+import com.samskivert.mustache.Template;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.model.AttuneException;
@@ -11,11 +13,16 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Names;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
 
 /**
  * Renders Mustache templates for one instance. A template sees only config keys and the attributes of the instance: it
- * cannot call methods or include files. Values are inserted without escaping. The limits on steps and
+ * cannot call methods or include files. Values are inserted as written, unless the tag names a {@link Quoting}. The limits on steps and
  * output apply to all templates of one renderer together. Not thread-safe.
  */
 public final class TemplateRenderer {
@@ -28,8 +35,12 @@ public final class TemplateRenderer {
     private final TemplateScope scope;
     private int characters;
 
-    /** Creates a renderer for merged, resolved keys. The attributes of the instance take precedence over them. */
-    public TemplateRenderer(Map<String, String> keys, InstanceSpec instance) {
+    /**
+     * Creates a renderer for merged, resolved keys. The attributes of the instance take precedence over them.
+     *
+     * @param files the files that the keys come from, highest precedence first
+     */
+    public TemplateRenderer(Map<String, String> keys, List<Document> files, InstanceSpec instance) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("instance.id", instance.id());
         all.put("instance.environment", instance.environment());
@@ -39,7 +50,7 @@ public final class TemplateRenderer {
         if (!instance.dataCenter().isEmpty()) all.put("instance.dataCenter", instance.dataCenter());
         instance.labels().forEach((name, value) -> all.put("instance.labels." + name, value));
         keys.forEach(all::putIfAbsent);
-        root = KeyTree.of(all);
+        root = KeyTree.of(all, files);
         scope = new TemplateScope(root);
     }
 
@@ -64,8 +75,31 @@ public final class TemplateRenderer {
      */
     public String render(String file, Bytes template) {
         StringWriter output = new LimitedWriter();
+        compile(file, template, scope, compiled -> compiled.execute(root, output));
+        return output.toString();
+    }
+
+    /** Returns the keys that the templates have read so far. */
+    public Set<String> usedKeys() {
+        return Set.copyOf(scope.usedKeys());
+    }
+
+    /** Returns why a file is a template that no keys can render. Empty for a valid template, and for any other file. */
+    public static Optional<AttuneException> findSyntaxError(String file, Bytes content) {
+        if (!isTemplate(file)) return Optional.empty();
         try {
-            Mustache.compiler()
+            outputName(file);
+            var scope = new TemplateScope(KeyTree.of(Map.of(), List.of()));
+            compile(file, content, scope, compiled -> compiled.visit(new TagChecker()));
+            return Optional.empty();
+        } catch (AttuneException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private static void compile(String file, Bytes template, TemplateScope scope, Consumer<Template> use) {
+        try {
+            use.accept(Mustache.compiler()
                     .escapeHTML(false)
                     .strictSections(true)
                     .withCollector(scope)
@@ -73,9 +107,7 @@ public final class TemplateRenderer {
                     .withLoader(name -> {
                         throw new MustacheException("a template cannot include " + name);
                     })
-                    .compile(Documents.decode(template).replace("\r\n", "\n"))
-                    .execute(root, output);
-            return output.toString();
+                    .compile(Documents.decode(template).replace("\r\n", "\n")));
         } catch (MustacheException.Context e) {
             if (e.getCause() != null)
                 throw invalid(file, String.valueOf(e.getCause().getMessage()));
@@ -92,6 +124,33 @@ public final class TemplateRenderer {
 
     private static AttuneException invalid(String file, String problem) {
         return new AttuneException(ErrorCode.INVALID_ARGUMENT, file + ": " + problem);
+    }
+
+    /** Finds the mistakes that the library would notice only when it reaches their tag. */
+    private static final class TagChecker implements Mustache.Visitor {
+        @Override
+        public void visitText(String text) {}
+
+        @Override
+        public void visitVariable(String name) {
+            Matcher quoted = Quoting.TAG.matcher(name);
+            if (quoted.matches()) Quoting.parse(quoted.group(2));
+        }
+
+        @Override
+        public boolean visitInclude(String name) {
+            throw new MustacheException("a template cannot include " + name);
+        }
+
+        @Override
+        public boolean visitSection(String name) {
+            return true;
+        }
+
+        @Override
+        public boolean visitInvertedSection(String name) {
+            return true;
+        }
     }
 
     /** The library writes only through {@code append}. */

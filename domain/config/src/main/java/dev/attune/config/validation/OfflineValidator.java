@@ -15,6 +15,7 @@ import dev.attune.config.resolve.Layer;
 import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -62,6 +63,8 @@ public final class OfflineValidator {
         try {
             Document document = parse(file);
             warnings.addAll(TypoFinder.findWarnings(document.format(), document.text()));
+            Optional<AttuneException> broken = TemplateRenderer.findSyntaxError(file.file(), document.bytes());
+            if (broken.isPresent()) throw broken.get();
             if (file.file().endsWith(".policy")) warnings.add("policies are not checked offline");
             if (file.file().endsWith(FileSchema.SUFFIX)) FileSchema.of(document);
             if (file.file().equals(FlagFileValidator.FILE) && FlagFileValidator.definesFlags(document)) {

@@ -7,6 +7,7 @@ import dev.attune.config.format.Document;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.MergedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,16 @@ final class TemplateRendererTest {
               - {host: h1, weight: 0}
               - {host: h2, port: 81, backup: true}
             users: {ann: x, bob: y}
+            sites: {shop.example.com: {port: 1}, shop.example.com.au: {port: 2}, "[a.b]": {port: 3}}
+            db.host: h
+            mode: 0660
+            ports: [2222:22]
+            empty: {}
+            password: a'b"c\\d#$&
             """;
 
-    private static final Map<String, String> KEYS =
-            Objects.requireNonNull(Document.read("v.yaml", Bytes.utf8(VALUES)).keys());
+    private static final Document FILE = Document.read("v.yaml", Bytes.utf8(VALUES));
+    private static final Map<String, String> KEYS = Objects.requireNonNull(FILE.keys());
     private static final InstanceSpec INSTANCE =
             new InstanceSpec("web1", "prod", "lb", "default", "", "10.0.0.1", Map.of("zone", "a"));
 
@@ -51,6 +58,10 @@ final class TemplateRendererTest {
             {{#tls}}1{{/tls}}{{^tls}}2{{/tls}}{{#gzip}}3{{/gzip}}      | 23
             {{#none}}1{{/none}}{{^none}}2{{/none}}{{^a.b?}}3{{/a.b?}}  | 23
             {{instance.id}} {{instance.ip}} {{instance.labels.zone}}   | web1 10.0.0.1 a
+            {{#sites.*}}{{-key}}={{port}};{{/sites.*}}                 | shop.example.com=1;shop.example.com.au=2;a.b=3;
+            {{sites.shop.example.com.port}} {{#db}}{{host}}{{/db}}     | 1 h
+            {{#db.*}}{{-key}}{{/db.*}} {{mode}} {{ports[0]}}           | host 0660 2222:22
+            {{#empty.*}}1{{/empty.*}}{{^empty}}2{{/empty}}             | 2
             {{=<% %>=}}{{ $labels.job }} <%port%>                      | {{ $labels.job }} 80
             """)
     void template_isRendered(String template, String expected) {
@@ -77,6 +88,50 @@ final class TemplateRendererTest {
         assertThatThrownBy(() -> render(template))
                 .isInstanceOf(AttuneException.class)
                 .hasMessageContainingAll("t.attune.mustache: ", expected);
+    }
+
+    @Test
+    void value_isQuotedForASyntax() {
+        assertThat(render("{{password | json}} {{password|haproxy}} {{password | nginx}} {{password | postgresql}}"))
+                .isEqualTo("\"a'b\\\"c\\\\d#$&\" 'a'\\''b\"c\\d#$&' \"a'b\\\"c\\\\d#$&\" 'a''b\"c\\\\d#$&'");
+        assertThat(render("{{password | url}} {{text | xml}}"))
+                .isEqualTo("a%27b%22c%5Cd%23%24%26 &lt;a &amp; b&gt; {{port}}");
+        assertThat(render("{{#users.*}}{{-key | shell}}{{. | yaml}}{{db.host | shell}}{{/users.*}}{{no? | json}}"))
+                .isEqualTo("'ann'\"x\"'h''bob'\"y\"'h'\"\"");
+        assertThatThrownBy(() -> render("{{db.hots | json}}")).hasMessageContaining("no key db.hots");
+    }
+
+    @Test
+    void syntaxError_isFoundWithoutKeys() {
+        for (String broken : List.of("a {{#x}} b", "{{#x}}{{y | jsno}}{{/x}}", "{{^x}}{{> y}}{{/x}}"))
+            assertThat(TemplateRenderer.findSyntaxError("t.attune.mustache", Bytes.utf8(broken)))
+                    .as(broken)
+                    .isPresent();
+        assertThat(TemplateRenderer.findSyntaxError("t.attune.mustache", Bytes.utf8("{{#x}}{{y | json}}{{/x}}")))
+                .isEmpty();
+        assertThat(TemplateRenderer.findSyntaxError("t.conf", Bytes.utf8("{{#x}}")))
+                .isEmpty();
+    }
+
+    @Test
+    void json_hasTheShapeAndSpellingOfItsFiles() {
+        List<Document> files = List.of(
+                Document.read("a.properties", Bytes.utf8("pool.size=5\nhosts[0]=x")),
+                Document.read(
+                        "b.yaml", Bytes.utf8("pool: {size: 6, max: 7}\nhosts: [y, {}]\nc: NO\nm: 0660\nt: {404: a}")),
+                Document.read(
+                        "c.json", Bytes.utf8("{\"q\": {\"a.com\": 1.10}, \"r\": [{}, {\"n\": null}], \"e\": {}}")));
+        MergedKeys merged = new MergedKeys();
+        files.forEach(file -> merged.add(Objects.requireNonNull(file.keys())));
+
+        assertThat(JsonRenderer.render(merged.keys(), files, true))
+                .isEqualToIgnoringWhitespace(
+                        """
+                        {"pool": {"size": "5", "max": 7}, "hosts": ["x"], "c": "NO", "m": "0660", "t": {"404": "a"},
+                         "q": {"a.com": 1.10}, "r": [{}, {"n": null}], "e": {}}
+                        """);
+        assertThat(JsonRenderer.render(merged.keys(), files, false))
+                .containsIgnoringWhitespaces("\"c\": false, \"m\": 432", "\"q\": {\"a\": {\"com\": 1.10}}");
     }
 
     @Test
@@ -148,6 +203,6 @@ final class TemplateRendererTest {
     }
 
     private static String render(Bytes template) {
-        return new TemplateRenderer(KEYS, INSTANCE).render("t.attune.mustache", template);
+        return new TemplateRenderer(KEYS, List.of(FILE), INSTANCE).render("t.attune.mustache", template);
     }
 }

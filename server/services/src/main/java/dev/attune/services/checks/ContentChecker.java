@@ -5,7 +5,9 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -22,6 +24,7 @@ import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.secrets.UnusableSecrets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -53,6 +56,8 @@ public final class ContentChecker {
         UnusableSecrets unusable = UnusableSecrets.find(secrets, file, content);
         if (!unusable.isEmpty()) unusable.requireAllIn(snapshot.readCurrentContent());
         FlagFileCheck.check(store, snapshot, content);
+        Optional<AttuneException> broken = TemplateRenderer.findSyntaxError(file.file(), content.bytes());
+        if (broken.isPresent() && store.compatibilityLevel().enables(Behavior.TEMPLATES_CHECKED)) throw broken.get();
         List<Compare> schema = schemas.check(
                 snapshot,
                 snapshot.settings().schema().isEmpty() ? content : secrets.decryptSupplied(file, content),

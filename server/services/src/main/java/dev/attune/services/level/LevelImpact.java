@@ -9,6 +9,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FreeText;
 import dev.attune.services.files.FileView;
@@ -67,6 +68,9 @@ final class LevelImpact {
         return switch (behavior) {
             case FLAGD_BUCKETING -> flags && content.text().contains("\"fractional\"");
             case FLAG_VARIANTS_CHECKED -> flags && hasUnknownVariant(content);
+            case TEMPLATES_CHECKED ->
+                TemplateRenderer.findSyntaxError(content.file(), content.bytes())
+                        .isPresent();
             case SPRING_BOOLEANS_NORMALIZED -> !content.normalizeBooleans().equals(content.documents());
             case DATA_FILES_NOT_EXPORTED -> keys != null && DataFiles.isDataFile(content.file(), content.bytes(), keys);
             case STRAY_SECRET_MARKS_REFUSED -> FreeText.hasSecret(content.text());

@@ -123,6 +123,16 @@ final class Contents {
                 .map(layer -> EffectiveKeys.of(layer, this::layer));
     }
 
+    /** Returns the files that these keys come from as they are written, highest precedence first. */
+    List<FileLayer> listLayers(EffectiveKeys keys) {
+        List<FileLayer> layers = new ArrayList<>();
+        for (Layer each : keys.layers()) {
+            ParsedRelease loaded = parsed(each.name());
+            if (loaded != null) layers.add(loaded.written());
+        }
+        return layers;
+    }
+
     private @Nullable ParsedRelease parsed(FileName name) {
         Loaded loaded = find.apply(name);
         return loaded == null ? null : loaded.parsed();

@@ -2,6 +2,7 @@ package dev.attune.services.subscribe;
 
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FileLayer;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +20,12 @@ public record EffectiveFiles(long revision, List<EffectiveFile> files) {
      *
      * @param gray whether the instance gets a gray release of it
      * @param keys in the file's order; none for a text without keys
+     * @param layers the file and its imports as they are written. The caller may not be allowed to read their content
      */
-    public record EffectiveFile(FileContent content, boolean gray, List<Value> keys) {
+    public record EffectiveFile(FileContent content, boolean gray, List<Value> keys, List<FileLayer> layers) {
         public EffectiveFile {
             keys = PackedValues.copyOf(keys, content.sha256());
+            layers = List.copyOf(layers);
         }
     }
 

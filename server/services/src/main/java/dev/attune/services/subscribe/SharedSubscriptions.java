@@ -5,6 +5,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
+import dev.attune.config.resolve.EffectiveKeys;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -238,7 +240,8 @@ public final class SharedSubscriptions implements SubscriptionService {
                     new Coordinate(instance.environment(), instance.application(), content.cluster(), content.file());
             if (!rights.allows(Verb.READ, file)) continue;
             List<EffectiveFiles.Value> keys = new ArrayList<>();
-            contents.effective(content.file()).ifPresent(all -> all.values().forEach((key, value) -> {
+            Optional<EffectiveKeys> merged = contents.effective(content.file());
+            merged.ifPresent(all -> all.values().forEach((key, value) -> {
                 Placeholders.Resolved resolved = contents.resolve(value.text());
                 keys.add(new EffectiveFiles.Value(
                         key,
@@ -256,7 +259,8 @@ public final class SharedSubscriptions implements SubscriptionService {
             List<String> secret = values == null ? List.of() : Secrets.findReadableKeys(file, values, rights);
             if (!secret.isEmpty()) revealed.add(new SecretRead(file, content.release(), secret));
             boolean gray = selection.releases().containsKey(file);
-            files.add(new EffectiveFiles.EffectiveFile(content, gray, keys));
+            files.add(new EffectiveFiles.EffectiveFile(
+                    content, gray, keys, merged.map(contents::listLayers).orElse(List.of())));
         }
         secretReads.recordIfEnabled(caller, revealed);
         return new EffectiveFiles(read.revision(), files);

@@ -1,6 +1,7 @@
 package dev.attune.services.subscribe;
 
 import dev.attune.api.instances.EffectiveResponse;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
@@ -9,6 +10,7 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.text.TextFile;
+import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +26,17 @@ final class TemplatePreviews {
                 .filter(file -> TemplateRenderer.isTemplate(file.file()))
                 .toList();
         if (templates.isEmpty()) return List.of();
-        TemplateRenderer renderer = new TemplateRenderer(mergeKeys(found), instance);
+        TemplateRenderer renderer = new TemplateRenderer(mergeKeys(found), parseSources(found), instance);
         return templates.stream().map(file -> render(renderer, file)).toList();
+    }
+
+    private static List<Document> parseSources(EffectiveFiles found) {
+        return found.files().stream()
+                .filter(file -> !Format.isFixed(file.content().file()))
+                .flatMap(file -> file.layers().stream())
+                .filter(layer -> layer.keys() != null)
+                .map(layer -> Document.of(layer, NodeLimits.parsing()))
+                .toList();
     }
 
     private static Map<String, String> mergeKeys(EffectiveFiles found) {

@@ -167,6 +167,8 @@ final class AgentIT {
         processes.add(attune.start(
                 "exec",
                 "checked/exec",
+                "--settle",
+                "3",
                 "--",
                 "sh",
                 "-c",
@@ -181,6 +183,36 @@ final class AgentIT {
         assertThat(failed.code()).as(failed.text()).isEqualTo(1);
         assertThat(failed.text()).contains("rolled back", "exited with code 1");
         assertThat(attune.runOrFail("get", "checked/exec/app.properties")).contains("n=2");
+    }
+
+    @Test
+    @Needs("python3")
+    void exec_waitsUntilTheProgramListensAgain_andSurvivesOneThatCrashesInstead() throws Exception {
+        Path trail = Files.createFile(directory.resolve("listens"));
+        int port = Ports.free();
+        put("slow", "app.properties", "delay=0\nmode=serve");
+        String script = "import os, socket, sys, time\n"
+                + "time.sleep(int(os.environ['DELAY']))\n"
+                + "if os.environ['MODE'] != 'serve': sys.exit(4)\n"
+                + "server = socket.create_server(('127.0.0.1', " + port + "))\n"
+                + "print(os.environ['DELAY'], file=open(sys.argv[1], 'a'), flush=True)\n"
+                + "time.sleep(600)";
+        processes.add(
+                attune.start("exec", "prod/slow", "--settle", "0", "--", "python3", "-c", script, trail.toString()));
+        awaitInstances("slow", 1);
+        await().atMost(TIMEOUT).until(() -> Files.readString(trail).equals("0\n"));
+        String instances = "/api/v1/envs/prod/apps/slow/instances";
+
+        JsonNode crash = rollOut("slow", "app.properties", "delay=2\nmode=crash");
+        assertThat(crash.path("phase").asText()).isEqualTo("ROLLED_BACK");
+        assertThat(crash.path("reason").asText()).contains("exited with code 4");
+        assertThat(attune.runOrFail("instances", "prod/slow")).contains("ProgramFailure: python3 exited with code 4");
+
+        JsonNode slow = rollOut("slow", "app.properties", "delay=2\nmode=serve");
+        assertThat(slow.path("phase").asText()).isEqualTo("COMMITTED");
+        await().atMost(TIMEOUT)
+                .until(() -> rest.json("GET", instances, "").toString().contains("listens on port " + port));
+        await().atMost(TIMEOUT).until(() -> Files.readString(trail).equals("0\n0\n2\n"));
     }
 
     @Test
@@ -385,14 +417,17 @@ final class AgentIT {
 
     @Test
     void effective_previewsTemplates_andIsUnmodifiedUntilItsFilesChange() throws Exception {
-        put("preview", "v.yaml", "port: 80\npw: '{secret}hunter22'");
-        put("preview", "a.conf.attune.mustache", "{{instance.ip}}:{{port}} {{pw}}");
+        put("preview", "v.yaml", "port: 80\npw: '{secret}hunter22'\nm: {a.b: 0660}");
+        put("preview", "a.conf.attune.mustache", "{{instance.ip}}:{{port}} {{pw}} {{#m.*}}{{-key}}={{.}}{{/m.*}}");
+        assertThat(rest.send("PUT", "/api/v1/envs/prod/apps/preview/files/b.attune.mustache", "a {{#x}} b")
+                        .body())
+                .contains("missing close tag");
         String path = "/api/v1/envs/prod/apps/preview/effective?render=true&secrets=mask";
 
         assertThat(rest.json("GET", path + "&ip=10.0.0.1", "")
                         .at("/templates/0/text")
                         .asText())
-                .isEqualTo("10.0.0.1:80 ••••••");
+                .isEqualTo("10.0.0.1:80 •••••• a.b=0660");
         assertThat(rest.json("GET", path, "").at("/templates/0/error").asText()).contains("no key instance.ip");
 
         String tag = rest.send("GET", path, "").headers().firstValue("ETag").orElseThrow();
@@ -414,7 +449,11 @@ final class AgentIT {
         for (String name : List.of("host.yaml", "password.yaml", "key.json"))
             Files.setPosixFilePermissions(Files.createFile(home.resolve(name)), everyone);
 
-        attune.runOrFail("agent", "prod/refs", "--once", "--dir", home.toString());
+        assertThat(attune.run("agent", "prod/refs", "--once", "--dir", home.toString())
+                        .text())
+                .contains("--file-owner 'key.json=:GROUP'");
+        String user = System.getProperty("user.name");
+        attune.runOrFail("agent", "prod/refs", "--once", "--dir", home.toString(), "--owner", user);
 
         assertThat(home.resolve("host.yaml")).hasContent("db: db1");
         assertThat(home.resolve("password.yaml")).hasContent("pw: hunter22");

@@ -25,10 +25,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -259,6 +261,125 @@ final class AgentProgramsIT {
         } finally {
             asPostgres(home, "pg_ctl -D data -m immediate stop; pg_ctl -D copy -m immediate stop; true");
         }
+    }
+
+    @Test
+    @Needs("/usr/sbin/nginx -v")
+    void nginxPreset_repairsAStoppedProgram() throws Exception {
+        int port = Ports.free();
+        Path home = install("nginx", port);
+        shell(home, "rm etc/nginx/sites-enabled/default");
+        checkPreset(
+                "nginx",
+                home.resolve("etc/nginx"),
+                "conf.d/site.conf",
+                value -> "server { listen 127.0.0.1:" + port + "; return 200 " + value + "; }",
+                "/usr/sbin/nginx -e stderr -c " + home + "/etc/nginx/nginx.conf -g 'daemon off;'",
+                () -> get(port, "/"));
+    }
+
+    @Test
+    @Needs("/usr/sbin/haproxy -v")
+    void haproxyPreset_repairsAStoppedProgram() throws Exception {
+        int port = Ports.free();
+        Path home = install("haproxy", port);
+        String packaged = Files.readString(home.resolve("etc/haproxy/haproxy.cfg"));
+        checkPreset(
+                "haproxy",
+                home.resolve("etc/haproxy"),
+                "haproxy.cfg",
+                value -> packaged + "listen web\n  bind 127.0.0.1:" + port
+                        + "\n  http-request return content-type text/plain string " + value + "\n",
+                "/usr/sbin/haproxy -W -db -f " + home + "/etc/haproxy/haproxy.cfg",
+                () -> get(port, "/"));
+    }
+
+    @Test
+    @Needs("prometheus")
+    void prometheusPreset_repairsAStoppedProgram_andLetsItReadASecret() throws Exception {
+        int port = Ports.free();
+        Path home = install("prometheus", port);
+        shell(home, "chown prometheus var/lib/prometheus");
+        checkPreset(
+                "prometheus",
+                home.resolve("etc/prometheus"),
+                "prometheus.yml",
+                value -> "scrape_configs:\n  - job_name: a\n    basic_auth: {username: a, password: '{secret}hunter22'}"
+                        + "\n    sample_limit: " + value + "\n",
+                "setpriv --reuid prometheus --regid prometheus --clear-groups prometheus --config.file=" + home
+                        + "/etc/prometheus/prometheus.yml --storage.tsdb.path=" + home
+                        + "/var/lib/prometheus --web.listen-address=127.0.0.1:" + port,
+                () -> get(port, "/api/v1/status/config"));
+    }
+
+    @Test
+    @Needs("pg_lsclusters --no-header")
+    void postgresqlPreset_repairsAStoppedProgram_andNamesWhatNeedsARestart() throws Exception {
+        Path home = Files.createDirectory(directory.resolve("pg"));
+        shell(home, "chown postgres .");
+        asPostgres(home, "initdb --no-sync data && mkdir etc && cp data/*.conf etc");
+        UnaryOperator<String> content = value -> "data_directory = '" + home + "/data'\nlisten_addresses = ''\n"
+                + "unix_socket_directories = '" + home + "'\nlock_timeout = " + value + "\n";
+        checkPreset(
+                "postgresql",
+                home.resolve("etc"),
+                "postgresql.conf",
+                content,
+                "setpriv --reuid postgres --regid postgres --clear-groups $(ls -d /usr/lib/postgresql/*/bin | tail -1)"
+                        + "/postgres -D " + home + "/data -c config_file=" + home + "/etc/postgresql.conf",
+                () -> asPostgres(home, "psql -h $PWD -Atc 'show lock_timeout' || true"));
+
+        put("postgresql-preset", "postgresql.conf", content.apply("7002") + "max_connections = 50");
+        awaitStatus("postgresql-preset", "only at startup: max_connections");
+        JsonNode broken = rollOut("postgresql-preset", Map.of("pg_hba.conf", "local all all trsut"));
+        assertThat(broken.path("reason").asText()).contains("pg_hba.conf line 1");
+    }
+
+    /**
+     * Changes a running program, stops it, and then sends it a typo and a repair.
+     *
+     * @param content returns the file for a number, which {@code served} then contains
+     */
+    private void checkPreset(
+            String preset,
+            Path folder,
+            String file,
+            UnaryOperator<String> content,
+            String command,
+            Callable<String> served)
+            throws Exception {
+        String application = preset + "-preset";
+        Files.writeString(folder.resolve(file), content.apply("7001"));
+        RunningProcess program = startProgram(directory, command);
+        await().atMost(TIMEOUT).until(served, text -> text.contains("7001"));
+        put(application, file, content.apply("7002"));
+        processes.add(attune.start("agent", "prod/" + application, "--dir", folder.toString(), "--preset", preset));
+        awaitInstances(application, 1);
+        assertThat(served.call()).contains("7002");
+
+        program.stop(TIMEOUT);
+        assertThat(rollOut(application, Map.of(file, content.apply("two words")))
+                        .path("phase")
+                        .asText())
+                .isEqualTo("ABORTED");
+        // The second is the value that the program had when it stopped.
+        for (String value : List.of("7003", "7002")) {
+            JsonNode repair = rollOut(application, Map.of(file, content.apply(value)));
+            assertThat(repair.path("phase").asText()).isEqualTo("COMMITTED");
+            assertThat(folder.resolve(file)).content().contains(value);
+        }
+        awaitStatus(application, preset + " is not running");
+
+        startProgram(directory, command);
+        await().atMost(TIMEOUT).until(served, text -> text.contains("7002"));
+        awaitStatus(application, "\"effect\":\"live\"");
+    }
+
+    private void awaitStatus(String application, String text) {
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
+                        rest.json("GET", "/api/v1/envs/prod/apps/" + application + "/instances", "")
+                                .toString())
+                .contains(text));
     }
 
     private String asPostgres(Path home, String script) throws Exception {

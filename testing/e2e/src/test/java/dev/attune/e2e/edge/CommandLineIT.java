@@ -163,6 +163,8 @@ final class CommandLineIT {
                 "prod",
                 "--app",
                 "restart",
+                "--settle",
+                "0",
                 "--",
                 "sh",
                 "-c",

@@ -18,6 +18,7 @@ import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.edit.TypoFinder;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
@@ -96,6 +97,8 @@ public final class PutCommand extends BaseCommand {
         for (String warning : TypoFinder.findWarnings(
                 format == null ? Format.of(file.file()) : format, TextFile.shown(Bytes.wrap(text))))
             context.terminal().say("warning: " + warning);
+        TemplateRenderer.findSyntaxError(file.file(), Bytes.wrap(text))
+                .ifPresent(error -> context.terminal().say("warning: " + error.getMessage()));
         if (release.body().info().release() == 1 && argument.cluster == null) OverlayNote.print(context, file);
         PolicyPreview.print(context, file, text);
         if (secret || TextFile.shown(Bytes.wrap(text)).contains(SecretSyntax.MARK))

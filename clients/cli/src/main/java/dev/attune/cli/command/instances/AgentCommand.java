@@ -1,13 +1,17 @@
 package dev.attune.cli.command.instances;
 
+import dev.attune.cli.agent.Activation;
 import dev.attune.cli.agent.FileAgent;
 import dev.attune.cli.agent.FileRenderer;
 import dev.attune.cli.agent.FileRules;
 import dev.attune.cli.agent.ManagedDirectory;
 import dev.attune.cli.agent.OwnershipRules;
+import dev.attune.cli.agent.Preset;
+import dev.attune.cli.agent.Preset.Step;
 import dev.attune.cli.agent.ReleaseChecker;
 import dev.attune.cli.agent.RetrySchedule;
 import dev.attune.cli.agent.ServiceReloader;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.SubscriptionOptions;
 import dev.attune.cli.process.ShellCommand;
@@ -19,9 +23,11 @@ import dev.attune.client.config.ConfigSource;
 import dev.attune.client.config.RejectedUpdate;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.Names;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,17 +45,30 @@ import picocli.CommandLine.Parameters;
         description = {
             "Sync an application's config files to a local directory, and reload the application.",
             "The agent checks the new files, renames them into place, and reloads the program. If that fails, it restores the previous"
-                    + " files, and a rollout is rolled back. NAME.attune.mustache is a template for the file NAME."
+                    + " files, and the release is rolled back. If the program was down before, the new files stay.",
+            "NAME.attune.mustache is a template for the file NAME. To pause the agent, create the file DIR/.attune/paused."
         })
 public final class AgentCommand extends BaseCommand {
     private static final long REPAIR_SECONDS = 10;
     private static final int RETRY_SECONDS_MAX = 300;
+    private static final int PRESET_TIMEOUT_SECONDS = 20;
+    private static final Duration RELOAD_PAUSE = Duration.ofSeconds(3);
+
+    private final LevelLookup level = new LevelLookup(() -> context.client());
+    private @Nullable Preset preset;
 
     @Parameters(arity = "0..1", paramLabel = "ENV/APP", description = "The application, for example prod/nginx.")
     @Nullable String place;
 
     @Option(names = "--dir", required = true, paramLabel = "DIR", description = "The directory to write the files to.")
     Path directory = Path.of("");
+
+    @Option(
+            names = "--preset",
+            paramLabel = "PROGRAM",
+            description = "The check, reload, health test and file owner for nginx, haproxy, prometheus or postgresql."
+                    + " Other options replace its parts.")
+    @Nullable String presetName;
 
     @Mixin
     VerificationOptions verification = new VerificationOptions();
@@ -112,7 +131,8 @@ public final class AgentCommand extends BaseCommand {
         subscription.place(place);
         String application = Names.require("environment", subscription.environment) + "/"
                 + Names.require("application", subscription.application);
-        var ownership = new OwnershipRules(mode, fileModes, owner, fileOwners);
+        if (presetName != null) usePreset(Preset.parse(presetName));
+        var ownership = new OwnershipRules(mode, fileModes, owner, fileOwners, level);
         try (var managed = new ManagedDirectory(directory, application, ownership, this::log)) {
             if (subscription.cache == null) subscription.cache = managed.cacheDirectory();
             try (AttuneClient client = subscription.client(context.connection())) {
@@ -121,14 +141,35 @@ public final class AgentCommand extends BaseCommand {
         }
     }
 
+    private void usePreset(Preset chosen) {
+        preset = chosen;
+        if (verification.timeoutSeconds == null) verification.timeoutSeconds = PRESET_TIMEOUT_SECONDS;
+        if (owner != null) return;
+        owner = chosen.owner();
+        chosen.fileOwners().forEach(fileOwners::putIfAbsent);
+    }
+
     private FileAgent createAgent(ManagedDirectory managed, String defaultId) {
-        var reloads = new FileRules<>("reload", reload, fileReloads, (option, script) -> toCommand("reload", script));
+        var reloads = new FileRules<>(
+                "reload", orPreset(reload, Step.RELOAD), fileReloads, (option, script) -> toCommand("reload", script));
+        // The reload of a preset returns when the program has finished it. With another reload command, the program
+        // may run where the preset cannot find it, such as in a container.
+        boolean local = preset != null && reload == null;
+        var probes = new ServiceReloader.Probes(
+                preset == null ? "the program" : preset.program(),
+                toCommand("status", local ? orPreset(null, Step.RUNNING) : null),
+                toCommand("health", local ? orPreset(verification.health, Step.HEALTHY) : verification.health),
+                toCommand("status", local ? orPreset(null, Step.COMPLETE) : null));
         return new FileAgent(
-                new FileRenderer(subscription.instance(defaultId), subscription.files, excluded, jsonFile),
+                new FileRenderer(subscription.instance(defaultId), subscription.files, excluded, jsonFile, level),
                 managed,
-                new ReleaseChecker(managed, toCommand("check", verification.check), this::log),
-                new ServiceReloader(reloads, toCommand("health", verification.health)),
+                new ReleaseChecker(managed, toCommand("check", orPreset(verification.check, Step.CHECK)), this::log),
+                new ServiceReloader(managed, reloads, probes, local ? Duration.ZERO : RELOAD_PAUSE),
                 this::log);
+    }
+
+    private @Nullable String orPreset(@Nullable String script, Step step) {
+        return script != null || preset == null ? script : preset.script(step, verification.timeout());
     }
 
     private ShellCommand toCommand(String role, @Nullable String script) {
@@ -148,9 +189,13 @@ public final class AgentCommand extends BaseCommand {
                         ErrorCode.NOT_FOUND,
                         "The application has no files. Check its name. " + directory + " is unchanged.");
             logIfOffline(config);
-            Optional<String> failure = agent.install(config.snapshot());
-            log(failure.orElse("files in " + directory + ": " + String.join(", ", agent.installedFiles())));
-            return failure.isPresent() ? 1 : 0;
+            Activation result = agent.install(config.snapshot());
+            if (!agent.installedFiles().isEmpty())
+                log("files in " + directory + ": " + String.join(", ", agent.installedFiles()));
+            if (result.isPending()) log(result.detail());
+            // Only a preset can distinguish a stopped program from a reload command that does not work.
+            boolean unconfirmed = result.effect() == KeyStatus.Effect.RESTART_REQUIRED && preset == null;
+            return result.isFailure() || unconfirmed ? 1 : 0;
         }
     }
 
@@ -165,6 +210,7 @@ public final class AgentCommand extends BaseCommand {
                 System.gc();
                 var retries = new RetrySchedule((int) (RETRY_SECONDS_MAX / REPAIR_SECONDS));
                 while (true) {
+                    config.markUsed(agent.usedKeys());
                     TimeUnit.SECONDS.sleep(REPAIR_SECONDS);
                     maintain(config, agent, retries);
                 }
@@ -176,7 +222,7 @@ public final class AgentCommand extends BaseCommand {
         // The service keeps its files. A service manager restarts the agent, which then reads its token again.
         Optional<AttuneException> failure = config.failure();
         if (failure.isPresent()) throw failure.get();
-        agent.repair().forEach(config::reportFileStatus);
+        agent.maintain().forEach(config::reportFileStatus);
         Optional<Long> failedRevision = config.rejectedUpdate()
                 .map(RejectedUpdate::revision)
                 .or(() -> agent.isFailing() ? Optional.of(config.revision()) : Optional.empty());

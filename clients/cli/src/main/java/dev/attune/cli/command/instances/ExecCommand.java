@@ -1,6 +1,7 @@
 package dev.attune.cli.command.instances;
 
 import dev.attune.cli.agent.ProcessAgent;
+import dev.attune.cli.agent.StartVerifier;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.SubscriptionOptions;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "attune exec [OPTIONS] ENV/APP -- PROGRAM [ARGUMENT...]",
         description = {
             "Run a program with the configuration as environment variables.",
-            "When the configuration changes, the program is restarted; in a rollout, one instance at a time. If the restarted program exits within --settle seconds, Attune reports the release as failed and starts the program with the previous values.",
+            "When the configuration changes, the program is restarted; in a rollout, one instance at a time. It is back when it passes --health, or else listens on its ports again, and has then stayed up. Otherwise Attune rolls the release back and starts the program with the previous values.",
             "Exits with the exit code of the program, or with 127 if there is no such program."
         })
 public final class ExecCommand extends BaseCommand {
@@ -71,10 +72,16 @@ public final class ExecCommand extends BaseCommand {
     @Option(
             names = "--settle",
             paramLabel = "SECONDS",
-            defaultValue = "3",
-            description = "How long the program must stay up before a release is reported as applied (default:"
-                    + " ${DEFAULT-VALUE}).")
-    int settleSeconds = 3;
+            description = "How long a restarted program must stay up once it is ready (default: 10, or 30 if it has"
+                    + " neither --health nor a port).")
+    @Nullable Integer settleSeconds;
+
+    @Option(
+            names = "--restart-timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "300",
+            description = "How long a restarted program may take to become ready (default: ${DEFAULT-VALUE}).")
+    int restartTimeoutSeconds = 300;
 
     @Mixin
     VerificationOptions verification = new VerificationOptions();
@@ -109,7 +116,11 @@ public final class ExecCommand extends BaseCommand {
         Terminal terminal = context.terminal();
         var program = new SupervisedProcess(subscription.program(command), pristine, Duration.ofSeconds(graceSeconds));
         var agent = new ProcessAgent(
-                program, subscription.files, new LevelLookup(context::client), settings(terminal), terminal::say);
+                program,
+                subscription.files,
+                new LevelLookup(context::client),
+                settings(program, terminal),
+                terminal::say);
         if (restartsOnChange()) subscription.markRestartable();
         TerminationSignal.accept(terminal);
         SignalForwarder.install(program, terminal);
@@ -118,6 +129,7 @@ public final class ExecCommand extends BaseCommand {
         try (HostIdentity.Reservation id = subscription.reserveId();
                 AttuneClient client = subscription.client(context.connection());
                 Config config = subscription.supervise(client, id, agent)) {
+            agent.onStartFailure(config::reportStartFailure);
             if (config.source() == ConfigSource.NONE)
                 throw new IllegalArgumentException("configuration rejected: "
                         + config.rejectedUpdate().map(RejectedUpdate::reason).orElse(""));
@@ -153,14 +165,20 @@ public final class ExecCommand extends BaseCommand {
         return !once && signal == null;
     }
 
-    private ProcessAgent.Settings settings(Terminal terminal) {
+    private ProcessAgent.Settings settings(SupervisedProcess program, Terminal terminal) {
+        if (restartTimeoutSeconds < 1)
+            throw new IllegalArgumentException(
+                    "--restart-timeout: " + restartTimeoutSeconds + " (expected: 1 or more seconds)");
         return new ProcessAgent.Settings(
                 prefix,
                 restartsOnChange(),
                 once ? null : signal,
                 Duration.ofSeconds(Math.max(0, splaySeconds)),
-                Duration.ofSeconds(Math.max(0, settleSeconds)),
                 verification.command("check", verification.check, terminal),
-                verification.command("health", verification.health, terminal));
+                new StartVerifier(
+                        program,
+                        verification.command("health", verification.health, terminal),
+                        Duration.ofSeconds(restartTimeoutSeconds),
+                        settleSeconds == null ? null : Duration.ofSeconds(Math.max(0, settleSeconds))));
     }
 }

@@ -24,14 +24,18 @@ final class VerificationOptions {
     @Option(
             names = "--command-timeout",
             paramLabel = "SECONDS",
-            defaultValue = "10",
-            description = "The timeout of each shell command (default: ${DEFAULT-VALUE}).")
-    int timeoutSeconds = 10;
+            description = "The timeout of each shell command (default: 10, or 20 for an agent with --preset).")
+    @Nullable Integer timeoutSeconds;
 
-    ShellCommand command(String role, @Nullable String script, Terminal terminal) {
+    Duration timeout() {
+        if (timeoutSeconds == null) return Duration.ofSeconds(10);
         if (timeoutSeconds < 1)
             throw new IllegalArgumentException(
                     "--command-timeout: " + timeoutSeconds + " (expected: 1 or more seconds)");
-        return new ShellCommand(role, script, Duration.ofSeconds(timeoutSeconds), terminal::say);
+        return Duration.ofSeconds(timeoutSeconds);
+    }
+
+    ShellCommand command(String role, @Nullable String script, Terminal terminal) {
+        return new ShellCommand(role, script, timeout(), terminal::say);
     }
 }

@@ -1,0 +1,15 @@
+package dev.attune.cli.agent;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The files for one snapshot.
+ *
+ * @param files by their name in the directory
+ * @param used the keys, and the names of the config files, that reach one of these files
+ * @param onlyCopied the keys that no template reads, in files that templates read and that are also written
+ */
+record Rendering(Map<String, RenderedFile> files, Set<String> used, Set<String> onlyCopied) {
+    static final Rendering NONE = new Rendering(Map.of(), Set.of(), Set.of());
+}

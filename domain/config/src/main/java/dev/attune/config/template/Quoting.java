@@ -1,0 +1,53 @@
+package dev.attune.config.template;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.samskivert.mustache.MustacheException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The syntaxes for which a template can quote a value, as in {@code {{password | haproxy}}}. */
+enum Quoting {
+    JSON,
+    YAML,
+    TOML,
+    SHELL,
+    HAPROXY,
+    NGINX,
+    POSTGRESQL,
+    XML,
+    URL;
+
+    /** A tag with the name of a key and of a syntax. */
+    static final Pattern TAG = Pattern.compile("([^|]*[^|\\s])\\s*+\\|\\s*+(\\w++)");
+
+    static Quoting parse(String word) {
+        for (Quoting each : values()) if (each.name().equalsIgnoreCase(word)) return each;
+        String known = Arrays.stream(values()).map(Quoting::name).collect(Collectors.joining(", "));
+        throw new MustacheException("cannot quote for " + word + " (expected: " + known.toLowerCase(Locale.ROOT) + ")");
+    }
+
+    /** Returns the value as one string of this syntax. XML and URLs are escaped, and get no quotes. */
+    String quote(String value) {
+        if (this == HAPROXY && (value.contains("\n") || value.contains("\r")))
+            throw new MustacheException("a value with a line break cannot be quoted for haproxy");
+        return switch (this) {
+            case JSON, YAML, TOML ->
+                '"' + new String(JsonStringEncoder.getInstance().quoteAsString(value)) + '"';
+            case SHELL, HAPROXY -> "'" + value.replace("'", "'\\''") + "'";
+            case NGINX -> '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+            case POSTGRESQL ->
+                "'" + value.replace("\\", "\\\\").replace("'", "''").replace("\n", "\\n") + "'";
+            case XML ->
+                value.replace("&", "&amp;")
+                        .replace("<", "&lt;")
+                        .replace(">", "&gt;")
+                        .replace("\"", "&quot;")
+                        .replace("'", "&apos;");
+            case URL -> URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+        };
+    }
+}

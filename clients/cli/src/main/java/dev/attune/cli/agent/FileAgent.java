@@ -74,6 +74,11 @@ public final class FileAgent implements ConfigParticipant {
         return Optional.of(result.detail());
     }
 
+    @Override
+    public Optional<String> findAbstention() {
+        return directory.isPaused() ? Optional.of(PAUSED.detail()) : Optional.empty();
+    }
+
     private Optional<String> check(DirectoryPlan plan) throws IOException {
         if (plan.lockout() != null && directory.refusesLockouts()) return Optional.of(plan.lockout());
         return checker.checkBeforeSwitch(plan);

@@ -374,6 +374,7 @@ final class FileAgentTest {
         assertThat(agent.maintain()).extracting(KeyStatus::effect).containsExactly(KeyStatus.Effect.OVERRIDDEN);
         release(Map.of("a.conf", "typo"));
         assertThat(source.config().rejectedUpdate()).isEmpty();
+        assertThat(agent.findAbstention()).isPresent();
         release(Map.of("a.conf", "two"));
         assertThat(conf.resolve("a.conf")).hasContent("by hand");
         assertThat(status("a.conf")).isEqualTo("overridden the agent is paused on this host");

@@ -23,6 +23,14 @@ public interface ConfigParticipant {
     }
 
     /**
+     * Returns why {@link #prepare} cannot check changes at the moment, such as "it is paused". The instance then abstains
+     * instead of agreeing. Empty by default.
+     */
+    default Optional<String> findAbstention() {
+        return Optional.empty();
+    }
+
+    /**
      * Returns a validator for a dry run of this change, or empty to abstain, which is the default. Nobody has approved the content of a
      * dry run, so the validator must have no side effects: it opens no connection, runs no command and keeps nothing. No other method
      * of the participant is called for a dry run.

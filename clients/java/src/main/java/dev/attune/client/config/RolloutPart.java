@@ -171,7 +171,9 @@ final class RolloutPart {
         synchronized (this) {
             acts = core.voted(ask.directive(), verdict.state(), reason);
         }
-        acts.forEach(this::carryOut);
+        Optional<String> abstention = reason.isEmpty() && !acts.isEmpty() ? voting.findAbstention() : Optional.empty();
+        if (abstention.isPresent()) subscription.say().accept(Answer.abstain(ask.directive(), abstention.get()));
+        else acts.forEach(this::carryOut);
     }
 
     private Verdict judge(ConfigSnapshot trial, Function<ConfigChange, String> validators) {

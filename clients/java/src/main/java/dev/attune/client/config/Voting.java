@@ -94,6 +94,13 @@ final class Voting {
         return "";
     }
 
+    /** See {@link ConfigParticipant#findAbstention}. */
+    Optional<String> findAbstention() {
+        return participants.stream()
+                .flatMap(each -> each.participant().findAbstention().stream())
+                .findFirst();
+    }
+
     private static String reasonOf(java.util.function.Supplier<Optional<String>> ask) {
         try {
             return ask.get().orElse("");

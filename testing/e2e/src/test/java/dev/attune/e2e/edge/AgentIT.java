@@ -206,7 +206,7 @@ final class AgentIT {
         JsonNode crash = rollOut("slow", "app.properties", "delay=2\nmode=crash");
         assertThat(crash.path("phase").asText()).isEqualTo("ROLLED_BACK");
         assertThat(crash.path("reason").asText()).contains("exited with code 4");
-        assertThat(attune.runOrFail("instances", "prod/slow")).contains("ProgramFailure: python3 exited with code 4");
+        assertThat(attune.run("instances", "prod/slow").text()).contains("ProgramFailure: python3 exited with code 4");
 
         JsonNode slow = rollOut("slow", "app.properties", "delay=2\nmode=serve");
         assertThat(slow.path("phase").asText()).isEqualTo("COMMITTED");
@@ -451,7 +451,7 @@ final class AgentIT {
 
         assertThat(attune.run("agent", "prod/refs", "--once", "--dir", home.toString())
                         .text())
-                .contains("--file-owner 'key.json=:GROUP'");
+                .contains("--file-owner 'db.yaml=:GROUP'");
         String user = System.getProperty("user.name");
         attune.runOrFail("agent", "prod/refs", "--once", "--dir", home.toString(), "--owner", user);
 

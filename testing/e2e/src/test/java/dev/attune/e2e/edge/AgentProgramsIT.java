@@ -319,7 +319,7 @@ final class AgentProgramsIT {
         shell(home, "chown postgres .");
         asPostgres(home, "initdb --no-sync data && mkdir etc && cp data/*.conf etc");
         UnaryOperator<String> content = value -> "data_directory = '" + home + "/data'\nlisten_addresses = ''\n"
-                + "unix_socket_directories = '" + home + "'\nlock_timeout = " + value + "\n";
+                + "hba_file = '" + home + "/etc/pg_hba.conf'\nunix_socket_directories = '" + home + "'\nlock_timeout = " + value + "\n";
         checkPreset(
                 "postgresql",
                 home.resolve("etc"),

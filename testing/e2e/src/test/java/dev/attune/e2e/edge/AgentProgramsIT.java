@@ -318,8 +318,9 @@ final class AgentProgramsIT {
         Path home = Files.createDirectory(directory.resolve("pg"));
         shell(home, "chown postgres .");
         asPostgres(home, "initdb --no-sync data && mkdir etc && cp data/*.conf etc");
-        UnaryOperator<String> content = value -> "data_directory = '" + home + "/data'\nlisten_addresses = ''\n"
-                + "hba_file = '" + home + "/etc/pg_hba.conf'\nunix_socket_directories = '" + home + "'\nlock_timeout = " + value + "\n";
+        UnaryOperator<String> content =
+                value -> "data_directory = '" + home + "/data'\nlisten_addresses = ''\n" + "hba_file = '" + home
+                        + "/etc/pg_hba.conf'\nunix_socket_directories = '" + home + "'\nlock_timeout = " + value + "\n";
         checkPreset(
                 "postgresql",
                 home.resolve("etc"),

@@ -23,6 +23,7 @@ import { showOnce } from "./tokens";
 interface User extends Access {
   name: string;
   lastLogin?: string;
+  source?: string;
 }
 
 interface UserPassword {
@@ -44,10 +45,10 @@ export function Users() {
           <Table
             dense
             rows={users.filter(({ name }) => matchesFilter(filter, name))}
-            rowKey={({ name }) => name}
+            rowKey={({ name, source }) => `${source} ${name}`}
             empty={users.length === 0 ? t.noUsers : t.noHits(filter)}
             columns={[
-              { title: t.name, cell: ({ name }) => <strong>{name}</strong> },
+              { title: t.name, cell: (user) => <UserName {...user} /> },
               { title: t.role, cell: ({ role }) => translate(t.tokenRoles, role) },
               { title: t.permissions, cell: (user) => <AccessSummary {...user} /> },
               {
@@ -65,6 +66,17 @@ export function Users() {
   );
 }
 
+const isLocal = ({ source = "local" }: User) => source === "local";
+
+function UserName(user: User) {
+  return (
+    <>
+      <strong>{user.name}</strong>
+      {!isLocal(user) && <span class="soft"> {translate(t.loginSources, user.source ?? "")}</span>}
+    </>
+  );
+}
+
 function UserActions({ user }: { user: User }) {
   const { name } = user;
   const edit = () => openDialog(<AccessDialog holder="user" path={api`users/${name}`} initial={user} />);
@@ -77,13 +89,13 @@ function UserActions({ user }: { user: User }) {
   const remove = () =>
     confirmAction({
       action: t.removeNamed(name),
-      effect: t.removeUserEffect,
-      run: () => mutate("DELETE", api`users/${name}`),
+      effect: isLocal(user) ? t.removeUserEffect : t.removeExternalUserEffect,
+      run: () => mutate("DELETE", api`users/${name}/access`),
     });
   return (
     <>
-      <Button label={t.edit} onClick={edit} />
-      <Button label={t.resetPassword} onClick={reset} />
+      {isLocal(user) && <Button label={t.edit} onClick={edit} />}
+      {isLocal(user) && <Button label={t.resetPassword} onClick={reset} />}
       <Button kind="danger" label={t.remove} onClick={remove} />
     </>
   );

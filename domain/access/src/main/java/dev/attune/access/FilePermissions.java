@@ -9,8 +9,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What a principal may do to files. What it may not even see looks as if it did not exist. */
-public record FilePermissions(List<Grant> grants) {
+/**
+ * What a principal may do to files. What it may not even see looks as if it did not exist.
+ *
+ * @param foldersOnly whether a pattern such as {@code east/*} names only a folder, and not also an overlay
+ */
+public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
     /** Nothing. */
     public static final FilePermissions NONE = new FilePermissions(List.of());
 
@@ -22,6 +26,10 @@ public record FilePermissions(List<Grant> grants) {
 
     public FilePermissions {
         grants = List.copyOf(grants);
+    }
+
+    public FilePermissions(List<Grant> grants) {
+        this(grants, false);
     }
 
     /** Those of a role that is not scoped. */
@@ -36,22 +44,25 @@ public record FilePermissions(List<Grant> grants) {
 
     /** Returns only the permission to read. A node of an earlier version can decode that, but not every other verb. */
     public FilePermissions onlyReading() {
-        return new FilePermissions(grants.stream()
-                .filter(each -> each.includes(Verb.READ))
-                .map(each -> new Grant(each.environment(), each.application(), each.file(), EnumSet.of(Verb.READ)))
-                .toList());
+        return new FilePermissions(
+                grants.stream()
+                        .filter(each -> each.includes(Verb.READ))
+                        .map(each ->
+                                new Grant(each.environment(), each.application(), each.file(), EnumSet.of(Verb.READ)))
+                        .toList(),
+                foldersOnly);
     }
 
     /** Only what concerns secret values, so that holders who see the same compare equal. */
     public FilePermissions ofSecrets() {
         return new FilePermissions(
-                grants.stream().filter(each -> each.includes(Verb.READ_SECRET)).toList());
+                grants.stream().filter(each -> each.includes(Verb.READ_SECRET)).toList(), foldersOnly);
     }
 
     public FilePermissions with(Collection<Grant> more) {
         List<Grant> all = new ArrayList<>(grants);
         all.addAll(more);
-        return new FilePermissions(all);
+        return new FilePermissions(all, foldersOnly);
     }
 
     /** Returns whether this may be done to the file in every overlay. An empty application or file means any. */
@@ -68,6 +79,7 @@ public record FilePermissions(List<Grant> grants) {
 
     public boolean allows(Verb verb, Coordinate file) {
         if (allows(verb, file.environment(), file.application(), file.file())) return true;
+        if (foldersOnly) return false;
         for (Grant each : grants) if (each.coversByOverlay(file) && each.includes(verb)) return true;
         return false;
     }
@@ -75,7 +87,8 @@ public record FilePermissions(List<Grant> grants) {
     /** Returns whether this may be done to the file in at least one overlay. */
     public boolean allowsInSomeOverlay(Verb verb, String environment, String application, String file) {
         return allows(verb, environment, application, file)
-                || (!file.isEmpty()
+                || (!foldersOnly
+                        && !file.isEmpty()
                         && grants.stream()
                                 .anyMatch(each -> each.coversInSomeOverlay(environment, application, file)
                                         && each.includes(verb)));

@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Who sent a request.
@@ -75,12 +74,8 @@ public record Principal(
 
     /** Returns this caller with only its permissions to read files, so that every secret is masked. */
     public Principal toMaskedReader() {
-        List<Grant> reading = grants().stream()
-                .filter(each -> each.includes(Verb.READ))
-                .map(each -> new Grant(each.environment(), each.application(), each.file(), Set.of(Verb.READ)))
-                .toList();
         return new Principal(
-                name, role, tokenId, expiresMillis, new FilePermissions(reading), groups, rightsRevision, keyGrants);
+                name, role, tokenId, expiresMillis, rights.onlyReading(), groups, rightsRevision, keyGrants);
     }
 
     public boolean may(Permission permission) {

@@ -13,6 +13,9 @@ public final class Problems {
     /** The problem document for a failure; one that is not ours says nothing about the inside. */
     public static Reply reply(Throwable failure) {
         Throwable cause = unwrap(failure);
+        if (cause instanceof RetryLaterException later)
+            return describe(status(later.code()), later.code(), String.valueOf(later.getMessage()), next(later.code()))
+                    .header("Retry-After", Long.toString(later.seconds()));
         if (cause instanceof AttuneException known) return reply(known.code(), String.valueOf(known.getMessage()));
         return reply(ErrorCode.INTERNAL, "The server failed; its log has the cause.");
     }
@@ -22,7 +25,7 @@ public final class Problems {
         return reply(status(code), code, detail, next(code));
     }
 
-    static Reply reply(int status, ErrorCode code, String detail, String next) {
+    private static Reply describe(int status, ErrorCode code, String detail, String next) {
         String type =
                 "urn:attune:problem:" + code.name().toLowerCase(Locale.ROOT).replace('_', '-');
         var problem = new Problem(
@@ -33,7 +36,11 @@ public final class Problems {
                 code.name(),
                 next,
                 code.retry().name());
-        Reply reply = Reply.bytes(status, "application/problem+json", Json.write(problem));
+        return Reply.bytes(status, "application/problem+json", Json.write(problem));
+    }
+
+    static Reply reply(int status, ErrorCode code, String detail, String next) {
+        Reply reply = describe(status, code, detail, next);
         if (code == ErrorCode.OVERLOADED || code == ErrorCode.UNAVAILABLE || code == ErrorCode.NOT_LEADER)
             reply = reply.header("Retry-After", "1");
         if (code == ErrorCode.UNAUTHENTICATED) reply = reply.header("WWW-Authenticate", "Bearer realm=\"attune\"");

@@ -13,14 +13,15 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.core.net.impl.ServerID;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.BindException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,10 +36,15 @@ final class SharedPort {
     // Servers that ask for a free port under the same number get the same one.
     private static final AtomicInteger FREE_PORTS = new AtomicInteger();
 
+    // The library would deal the connections of one address out to two listeners, instead of refusing the second.
+    private static final Map<Binding, SharedPort> OPEN = new ConcurrentHashMap<>();
+
     private final List<Share> shares = new ArrayList<>();
     private final VertxInternal loops;
     private final SocketAddress address;
     private final @Nullable ServerSSLOptions tls;
+
+    private record Binding(Vertx vertx, SocketAddress address) {}
 
     private record Share(Context loop, HttpServer server) {
         Future<Integer> listen(SocketAddress address) {
@@ -71,12 +77,13 @@ final class SharedPort {
 
     /** Completes with the port's number. */
     CompletableFuture<Integer> open() {
-        // The library would deal its connections out to both.
-        if (loops.sharedTcpServers().containsKey(new ServerID(address.port(), address.host())))
+        if (OPEN.putIfAbsent(new Binding(loops, address), this) != null)
             return CompletableFuture.failedFuture(new BindException("this node listens there for something else"));
         Future<Integer> opened = Future.succeededFuture(0);
         for (Share each : shares) opened = opened.compose(before -> each.listen(address));
-        return opened.toCompletionStage().toCompletableFuture();
+        return opened.onFailure(failure -> OPEN.values().remove(this))
+                .toCompletionStage()
+                .toCompletableFuture();
     }
 
     /** Uses another certificate for new connections, and waits until that is done. */
@@ -99,6 +106,7 @@ final class SharedPort {
     }
 
     CompletableFuture<Void> shutdown(Duration drain) {
+        OPEN.values().remove(this);
         return CompletableFuture.allOf(shares.stream()
                 .map(each -> each.server
                         .shutdown(drain.toMillis(), TimeUnit.MILLISECONDS)

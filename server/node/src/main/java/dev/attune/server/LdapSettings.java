@@ -65,7 +65,7 @@ final class LdapSettings {
     @Option(
             names = "--ldap-group-base-dn",
             paramLabel = "DN",
-            description = "The subtree that contains the groups. Default: the base DN")
+            description = "The subtree that contains the groups. Only administrators may create groups there.")
     private @Nullable String groupBaseDn;
 
     @Option(
@@ -110,6 +110,7 @@ final class LdapSettings {
                 Optional.ofNullable(nameAttribute),
                 new LdapSearch(Objects.requireNonNullElse(groupBaseDn, baseDn), groupFilter)
                         .requireValid("--ldap-group-filter", "dn", "name"),
+                groupBaseDn != null,
                 LoginSettings.parseRoles("--ldap-roles", roles),
                 LoginSettings.parseGroups("--ldap-groups", groups)));
     }

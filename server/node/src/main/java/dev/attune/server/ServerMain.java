@@ -41,7 +41,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "attune server",
         mixinStandardHelpOptions = true,
-        version = "attune " + AttuneNode.VERSION,
         sortOptions = false,
         abbreviateSynopsis = true,
         description = "Start a node of Attune.")
@@ -83,6 +82,7 @@ public final class ServerMain implements Callable<Integer> {
     public static void main(String[] arguments) {
         ProcessDefaults.apply();
         CommandLine line = new CommandLine(new ServerMain());
+        line.getCommandSpec().version("attune " + AttuneNode.VERSION);
         // A training run is no node of anybody's cluster, whatever the environment says.
         if (!List.of(arguments).contains("--train"))
             line.setDefaultValueProvider(new EnvironmentOptions(

@@ -58,6 +58,7 @@ import dev.attune.model.AttuneVersion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -88,7 +89,15 @@ public final class CommandTree {
 
     /** Creates all commands. */
     public static CommandLine create(CommandContext context, GlobalOptions options) {
-        return addCommands(new CommandLine(new Root(options)), COMMANDS, context);
+        return addCommands(createRoot(options), COMMANDS, context);
+    }
+
+    private static CommandLine createRoot(GlobalOptions options) {
+        var root = new CommandLine(new Root(options));
+        // The manifest has the commit too.
+        String build = CommandTree.class.getPackage().getImplementationVersion();
+        root.getCommandSpec().version("attune " + Objects.requireNonNullElse(build, AttuneVersion.TEXT));
+        return root;
     }
 
     /**
@@ -96,7 +105,7 @@ public final class CommandTree {
      * annotations of all commands takes longer than most commands run.
      */
     public static CommandLine createFor(String[] arguments, CommandContext context, GlobalOptions options) {
-        var root = new CommandLine(new Root(options));
+        CommandLine root = createRoot(options);
         String name = findCommandName(arguments, root);
         for (CommandName each : COMMANDS)
             if (each.isCalled(name) && !NEED_ALL.contains(name)) return addCommands(root, List.of(each), context);
@@ -306,7 +315,6 @@ public final class CommandTree {
     @Command(
             name = "attune",
             mixinStandardHelpOptions = true,
-            version = "attune " + AttuneVersion.TEXT,
             synopsisSubcommandLabel = "COMMAND",
             description = {
                 "Attune stores the configuration of applications and changes it while they run.",

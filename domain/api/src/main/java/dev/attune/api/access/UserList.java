@@ -2,5 +2,5 @@ package dev.attune.api.access;
 
 import java.util.List;
 
-/** All local users. */
+/** The local users, and the other people who are logged in. */
 public record UserList(List<UserInfo> users) {}

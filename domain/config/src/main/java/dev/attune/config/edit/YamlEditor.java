@@ -1,5 +1,6 @@
 package dev.attune.config.edit;
 
+import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.YamlScalar;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.Event;
@@ -60,9 +62,16 @@ final class YamlEditor extends KeyEditor {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         parser = new ParserImpl(new StreamReader(text), options);
-        while (!parser.checkEvent(Event.ID.StreamEnd) && !(parser.peekEvent() instanceof NodeEvent)) parser.getEvent();
-        if (!parser.checkEvent(Event.ID.StreamEnd))
-            scan(root, toOffset(parser.peekEvent().getStartMark()));
+        try {
+            while (!parser.checkEvent(Event.ID.StreamEnd) && !(parser.peekEvent() instanceof NodeEvent))
+                parser.getEvent();
+            if (!parser.checkEvent(Event.ID.StreamEnd))
+                scan(root, toOffset(parser.peekEvent().getStartMark()));
+        } catch (YAMLException e) {
+            // The whole file was read before, so this document lacks only the directives above it.
+            throw new InvalidDocumentException(
+                    0, 0, "the keys of YAML with a TAG directive cannot be listed or edited (expected: edit the text)");
+        }
     }
 
     private void scan(SourceNode node, int afterIndicator) {

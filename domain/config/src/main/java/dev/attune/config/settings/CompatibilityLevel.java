@@ -50,6 +50,14 @@ public record CompatibilityLevel(int number) {
         SECRETS_NEED_OWNER(
                 3,
                 "The agent rejects a secret in a file that every user can read, until it has an owner or mode for it."),
+        OVERLAY_GRANTS(2, "A grant such as prod/orders/east/* covers the overlay east, and not only a folder east."),
+        REPLACED_SECRETS_ENCRYPTED(
+                2, "An unmarked value that replaces a secret is also encrypted when a whole file is written."),
+        YAML_TAGS_REFUSED(
+                3,
+                "YAML with a tag that Spring Boot refuses, such as an unquoted value that starts with !, is refused."),
+        WEAK_PASSWORDS_REFUSED(3, "A new password needs 15 characters, and must not be easy to guess."),
+        LDAP_GROUP_BASE_REQUIRED(3, "LDAP logins fail on a node without --ldap-group-base-dn."),
         SILENCE_REFUSES(3, "A checked write is refused if no connected instance of an application votes on it."),
         OLD_ROLLBACKS_GATED(
                 3, "A rollback further than the previous release needs approvals, and is refused in a freeze."),

@@ -8,6 +8,7 @@ import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.format.YamlTags;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.resolve.FileName;
@@ -65,6 +66,11 @@ public final class OfflineValidator {
             warnings.addAll(TypoFinder.findWarnings(document.format(), document.text()));
             Optional<AttuneException> broken = TemplateRenderer.findSyntaxError(file.file(), document.bytes());
             if (broken.isPresent()) throw broken.get();
+            YamlTags.findInvalid(document).ifPresent(tag -> {
+                // Only the cluster's level decides about a custom tag, but one without a value is always a mistake.
+                if (!tag.hasValue()) throw tag.toFailure();
+                warnings.add(tag.toFailure().getMessage());
+            });
             if (file.file().endsWith(".policy")) warnings.add("policies are not checked offline");
             if (file.file().endsWith(FileSchema.SUFFIX)) FileSchema.of(document);
             if (file.file().equals(FlagFileValidator.FILE) && FlagFileValidator.definesFlags(document)) {

@@ -160,7 +160,7 @@ public final class TokenRoutes implements Routes {
         return Reply.json(200, info);
     }
 
-    private static TokenInfo toInfo(TokenRecord token) {
+    static TokenInfo toInfo(TokenRecord token) {
         Scope scope = token.scope();
         boolean scoped = !scope.equals(Scope.NONE);
         return new TokenInfo(

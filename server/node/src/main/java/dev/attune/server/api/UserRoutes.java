@@ -8,27 +8,33 @@ import dev.attune.access.Permission;
 import dev.attune.access.Role;
 import dev.attune.api.access.AccessRequest;
 import dev.attune.api.access.PasswordResetRequest;
+import dev.attune.api.access.RevokedAccess;
 import dev.attune.api.access.UserInfo;
 import dev.attune.api.access.UserList;
 import dev.attune.api.access.UserPassword;
 import dev.attune.api.access.UserRequest;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.http.memory.MappedList;
+import dev.attune.services.auth.PasswordRules;
+import dev.attune.services.auth.PeopleService;
 import dev.attune.services.auth.Scope;
 import dev.attune.services.auth.UserService;
 import java.util.Optional;
 
-/** The routes by which administrators manage local users. A generated password appears in one response only. */
+/** The routes by which administrators manage people. A generated password appears in one response only. */
 public final class UserRoutes implements Routes {
     private static final String PATH = "/api/v1/users";
 
     private final UserService users;
+    private final PeopleService people;
 
-    public UserRoutes(UserService users) {
+    public UserRoutes(UserService users, PeopleService people) {
+        this.people = people;
         this.users = users;
     }
 
@@ -36,10 +42,11 @@ public final class UserRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get(PATH, Permission.ADMIN, "userList", this::list)
                 .returns(200, UserList.class)
-                .summary("Lists the local users."));
+                .summary("Lists the local users, and the other people who are logged in."));
         table.add(Route.post(PATH, Permission.ADMIN, "userCreate", this::create)
                 .accepts(UserRequest.class)
                 .returns(201, UserPassword.class)
+                .headers(ApiHeader.WARNING)
                 .summary("Creates a local user."));
         table.add(Route.put(PATH + "/{user}", Permission.ADMIN, "userUpdate", this::update)
                 .accepts(AccessRequest.class)
@@ -47,15 +54,20 @@ public final class UserRoutes implements Routes {
                 .summary("Replaces the role and the grants of a user, also in current logins."));
         table.add(Route.delete(PATH + "/{user}", Permission.ADMIN, "userDelete", this::delete)
                 .returns(204)
+                .headers(ApiHeader.WARNING)
                 .summary("Deletes a user and ends the user's logins."));
+        table.add(Route.delete(PATH + "/{user}/access", Permission.ADMIN, "userRevoke", this::revoke)
+                .returns(200, RevokedAccess.class)
+                .summary("Deletes the local user and revokes every login and token with this name."));
         table.add(Route.put(PATH + "/{user}/password", Permission.ADMIN, "userResetPassword", this::resetPassword)
                 .accepts(PasswordResetRequest.class)
                 .returns(200, UserPassword.class)
+                .headers(ApiHeader.WARNING)
                 .summary("Replaces the password of a user and ends the user's logins."));
     }
 
     private Reply list(Request request) {
-        return Reply.json(200, new UserList(MappedList.of(users.list(request.principal()), UserRoutes::toInfo)));
+        return Reply.json(200, new UserList(MappedList.of(people.list(request.principal()), UserRoutes::toInfo)));
     }
 
     private Reply create(Request request) {
@@ -64,7 +76,7 @@ public final class UserRoutes implements Routes {
         Scope scope = ScopeJson.toScope(body.grants(), body.keys(), body.groups());
         Optional<String> chosen = Optional.ofNullable(body.password());
         String password = users.create(request.principal(), name, Role.parse(orEmpty(body.role())), scope, chosen);
-        return Reply.json(201, new UserPassword(name, chosen.isPresent() ? null : password));
+        return toReply(201, name, chosen, password);
     }
 
     private Reply update(Request request) {
@@ -76,7 +88,19 @@ public final class UserRoutes implements Routes {
 
     private Reply delete(Request request) {
         users.delete(request.principal(), request.path("user"));
-        return Reply.empty(204);
+        int left = people.listHeld(request.principal(), request.path("user")).size();
+        return Reply.empty(204)
+                .warning(
+                        left == 0
+                                ? Optional.empty()
+                                : Optional.of("tokens with this name that are still valid: " + left
+                                        + ". Revoke them: attune user revoke NAME"));
+    }
+
+    private Reply revoke(Request request) {
+        PeopleService.Revoked revoked = people.revoke(request.principal(), request.path("user"));
+        return Reply.json(
+                200, new RevokedAccess(revoked.localUser(), MappedList.of(revoked.tokens(), TokenRoutes::toInfo)));
     }
 
     private Reply resetPassword(Request request) {
@@ -84,7 +108,12 @@ public final class UserRoutes implements Routes {
         Optional<String> chosen =
                 Optional.ofNullable(request.json(PasswordResetRequest.class).password());
         String password = users.resetPassword(request.principal(), name, chosen);
-        return Reply.json(200, new UserPassword(name, chosen.isPresent() ? null : password));
+        return toReply(200, name, chosen, password);
+    }
+
+    private static Reply toReply(int status, String name, Optional<String> chosen, String password) {
+        return Reply.json(status, new UserPassword(name, chosen.isPresent() ? null : password))
+                .warning(chosen.flatMap(each -> PasswordRules.findWeakness(name, each)));
     }
 
     private static UserInfo toInfo(UserService.User user) {
@@ -95,6 +124,7 @@ public final class UserRoutes implements Routes {
                 timeOrNull(user.lastLoginMillis()),
                 ScopeJson.toKeyGrantInfos(user.scope().keys()),
                 ScopeJson.toGrantInfos(user.scope().grants()),
-                user.scope().groups());
+                user.scope().groups(),
+                user.source().word());
     }
 }

@@ -160,6 +160,19 @@ public final class DataDirectory {
                     .write(directory);
     }
 
+    /** Makes versions below this format refuse the directory. Call it after {@link #begin}. */
+    public void raiseFormat(int format) throws IOException {
+        if (format > identity.format())
+            new NodeIdentity(
+                            identity.member(),
+                            identity.networkId(),
+                            identity.engine(),
+                            identity.witness(),
+                            true,
+                            format)
+                    .write(directory);
+    }
+
     /** Where the engine keeps its log and snapshots. */
     public Path log() {
         return log(directory, identity.engine());

@@ -3,10 +3,13 @@ package dev.attune.server.datadir;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.text.OptionFile;
 import dev.attune.server.options.Engine;
+import dev.attune.services.keyspace.ClusterFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Whose disk this is: written at the first start and checked at every start, so that no disk is ever used under another name or in
@@ -16,9 +19,19 @@ import java.util.Properties;
  * @param engine what the log was written by; another cannot read it
  * @param witness whether the member votes without keeping data
  * @param begun whether the member has taken part, so that its log must be there
+ * @param format the feature level that a version needs to open the directory; 0 if every version may try
  */
-public record NodeIdentity(MemberId member, String networkId, Engine engine, boolean witness, boolean begun) {
+public record NodeIdentity(
+        MemberId member, String networkId, Engine engine, boolean witness, boolean begun, int format) {
     private static final String FILE = "identity.properties";
+
+    // The engine is the only entry whose unknown values all released versions refuse and print, so it carries the
+    // format.
+    private static final Pattern ENGINE_AND_FORMAT = Pattern.compile("(\\w+) in data format ([0-9]{1,9})\\b.*");
+
+    public NodeIdentity(MemberId member, String networkId, Engine engine, boolean witness, boolean begun) {
+        this(member, networkId, engine, witness, begun, 0);
+    }
 
     static boolean exists(Path directory) {
         return Files.exists(directory.resolve(FILE));
@@ -32,18 +45,31 @@ public record NodeIdentity(MemberId member, String networkId, Engine engine, boo
         if (member.isEmpty() || network.isEmpty())
             throw new IOException(file + " is damaged (expected: member and network)");
         String engine = properties.getProperty("consensus", Engine.RAFT.toString());
+        Matcher marked = ENGINE_AND_FORMAT.matcher(engine);
+        int format = marked.matches() ? Integer.parseInt(marked.group(2)) : 0;
+        requireSupported(directory.toString(), format);
         return new NodeIdentity(
                 new MemberId(member),
                 network,
-                Engine.named(engine),
+                Engine.named(format == 0 ? engine : marked.group(1)),
                 Boolean.parseBoolean(properties.getProperty("witness")),
-                Boolean.parseBoolean(properties.getProperty("begun")));
+                Boolean.parseBoolean(properties.getProperty("begun")),
+                format);
+    }
+
+    /** Fails for data of a later version. */
+    public static void requireSupported(String data, int format) throws IOException {
+        if (format > ClusterFeature.SUPPORTED_LEVEL)
+            throw new IOException(data + " is in data format " + format + ", and this version reads formats up to "
+                    + ClusterFeature.SUPPORTED_LEVEL
+                    + ". Start the later version again, or restore a backup from before the upgrade.");
     }
 
     public void write(Path directory) throws IOException {
+        String marker = format == 0 ? "" : " in data format " + format + ", which needs a later version of Attune";
         PrivateFile.write(
                 directory.resolve(FILE),
-                "member=" + member + "\nnetwork=" + networkId + "\nconsensus=" + engine + "\nwitness=" + witness
-                        + "\nbegun=" + begun + "\n");
+                "member=" + member + "\nnetwork=" + networkId + "\nconsensus=" + engine + marker + "\nwitness="
+                        + witness + "\nbegun=" + begun + "\n");
     }
 }

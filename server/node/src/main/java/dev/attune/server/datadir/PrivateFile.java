@@ -39,13 +39,13 @@ public final class PrivateFile {
         }
     }
 
-    /** The secret in a file; refuses one that others than its owner can read. */
+    /** Returns the secret in a file. Refuses a file that everybody can access; Kubernetes gives Secrets to a group. */
     public static String readPrivate(Path file) throws IOException {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-        permissions.removeAll(Set.of(
-                PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE));
-        if (!permissions.isEmpty())
-            throw new IOException(file + " can be read by others than its owner (expected: chmod 600 " + file + ")");
+        if (permissions.contains(PosixFilePermission.OTHERS_READ)
+                || permissions.contains(PosixFilePermission.OTHERS_WRITE))
+            throw new IOException(file + " is open to all users (expected: chmod 600 " + file
+                    + ", or defaultMode: 0440 for a Kubernetes Secret)");
         return TextFile.secret(file.toString(), Files.readAllBytes(file));
     }
 }

@@ -1,8 +1,10 @@
 package dev.attune.server.login;
 
+import dev.attune.http.RetryLaterException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -21,28 +23,34 @@ final class GuessLimiter {
     // For each key, the time at which its past attempts no longer count. Least recently used first.
     private final Map<String, Long> countedUntil = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final Map<String, Integer> running = new HashMap<>();
+
     GuessLimiter(int burst, Duration interval, LongSupplier nanoClock) {
         this.burst = burst;
         this.intervalNanos = interval.toNanos();
         this.nanoClock = nanoClock;
     }
 
-    /** Counts an attempt, or fails with {@code OVERLOADED}. A refused attempt is not counted. */
+    /** Counts an attempt, or fails with {@code OVERLOADED}. A refused attempt is not counted; an admitted one needs {@link #finish}. */
     synchronized void admit(String key) {
         long now = nanoClock.getAsLong();
         long debt = Math.max(0, countedUntil.getOrDefault(key, now) - now) + intervalNanos;
         long excess = debt - burst * intervalNanos;
-        if (excess > 0)
-            throw new AttuneException(
-                    ErrorCode.OVERLOADED,
-                    "Too many wrong passwords. Try again in " + (TimeUnit.NANOSECONDS.toSeconds(excess) + 1) + " s.");
+        long excessOfFinished = excess - running.getOrDefault(key, 0) * intervalNanos;
+        if (excessOfFinished > 0) {
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(excessOfFinished) + 1;
+            throw new RetryLaterException("Too many wrong passwords. Try again in " + seconds + " s.", seconds);
+        }
+        if (excess > 0) throw new AttuneException(ErrorCode.OVERLOADED, "Too many logins are under way.");
+        running.merge(key, 1, Integer::sum);
         countedUntil.put(key, now + debt);
         if (countedUntil.size() > KEYS_MAX)
             countedUntil.remove(countedUntil.keySet().iterator().next());
     }
 
-    /** Takes back an attempt that was admitted. */
-    synchronized void refund(String key) {
-        countedUntil.computeIfPresent(key, (same, until) -> until - intervalNanos);
+    /** Ends an attempt that was admitted. Only a wrong one keeps counting. */
+    synchronized void finish(String key, boolean wrong) {
+        running.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+        if (!wrong) countedUntil.computeIfPresent(key, (same, until) -> until - intervalNanos);
     }
 }

@@ -5,6 +5,8 @@ import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchScope;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +17,8 @@ import java.util.regex.Pattern;
  * @param filter an LDAP filter with placeholders such as <code>{name}</code>
  */
 public record LdapSearch(String baseDn, String filter) {
+    // Nested groups can take over ten seconds in a large Active Directory.
+    private static final int TIMEOUT_MILLIS = 30_000;
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
     public LdapSearch {
@@ -46,6 +50,22 @@ public record LdapSearch(String baseDn, String filter) {
                 .matcher(filter)
                 .replaceAll(
                         found -> Matcher.quoteReplacement(Filter.encodeValue(values.getOrDefault(found.group(1), ""))));
-        return new SearchRequest(baseDn, SearchScope.SUB, Filter.create(filled), attributes);
+        SearchRequest request = new SearchRequest(baseDn, SearchScope.SUB, Filter.create(filled), attributes);
+        request.setResponseTimeoutMillis(TIMEOUT_MILLIS);
+        return request;
+    }
+
+    /** Returns this search for any value of a placeholder. */
+    LdapSearch withWildcard(String placeholder) {
+        return new LdapSearch(baseDn, filter.replace("{" + placeholder + "}", "*"));
+    }
+
+    /** Limits a request to the entries that have one of the values in one of the attributes. */
+    static SearchRequest narrow(SearchRequest request, List<String> attributes, Collection<String> values) {
+        List<Filter> any = attributes.stream()
+                .flatMap(attribute -> values.stream().map(value -> Filter.createEqualityFilter(attribute, value)))
+                .toList();
+        request.setFilter(Filter.createANDFilter(Filter.createORFilter(any), request.getFilter()));
+        return request;
     }
 }

@@ -10,6 +10,7 @@ import dev.attune.api.access.LoginResponse;
 import dev.attune.api.access.LoginStart;
 import dev.attune.api.access.PasswordChangeRequest;
 import dev.attune.api.access.PasswordLoginRequest;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -19,6 +20,7 @@ import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.auth.LoginService;
+import dev.attune.services.auth.PasswordRules;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.TokenService;
 import java.net.URI;
@@ -65,6 +67,7 @@ public final class LoginRoutes implements Routes {
                 .body(BODY_BYTES_MAX)
                 .accepts(PasswordChangeRequest.class)
                 .returns(204)
+                .headers(ApiHeader.WARNING)
                 .summary("Changes the password of the local user who calls, and ends the user's other logins."));
         table.add(Route.delete(PATH, Permission.KNOWN, "logOut", this::logOut)
                 .returns(204)
@@ -102,7 +105,8 @@ public final class LoginRoutes implements Routes {
         return passwords
                 .changePassword(
                         request.principal(), orEmpty(body.current()), orEmpty(body.password()), request.address())
-                .thenApply(changed -> Reply.empty(204));
+                .thenApply(changed -> Reply.empty(204)
+                        .warning(PasswordRules.findWeakness(request.principal().name(), orEmpty(body.password()))));
     }
 
     private static Reply toReply(TokenService.Created login) {

@@ -50,7 +50,9 @@ public final class PasswordLogins {
     }
 
     /** Completes with the token of a new login. Fails with {@code UNAUTHENTICATED} for a wrong name or password. */
-    CompletableFuture<TokenService.Created> logIn(String name, String password, String address) {
+    CompletableFuture<TokenService.Created> logIn(String typed, String password, String address) {
+        // Windows users type their domain first, as in CORP\ann.
+        String name = typed.substring(typed.indexOf('\\') + 1);
         // An LDAP server takes an empty password for an anonymous bind, and reports success.
         if (password.isEmpty() || !LoginService.Person.isUsableName(name.strip())) throw wrongPassword();
         return limit(name, address, () -> authenticate(name.strip(), password))
@@ -73,7 +75,10 @@ public final class PasswordLogins {
                 .thenCompose(ldap -> ldap.isEmpty()
                         ? CompletableFuture.supplyAsync(() -> users.logIn(name, password), localThreads)
                         : CompletableFuture.supplyAsync(
-                                () -> ldap.get().authenticate(name, password).map(logins::logIn), directoryThreads));
+                                () -> ldap.get()
+                                        .authenticate(name, password, logins)
+                                        .map(logins::logIn),
+                                directoryThreads));
     }
 
     /** Runs a check whose empty result means a wrong password. Only that result counts toward the limits. */
@@ -85,20 +90,18 @@ public final class PasswordLogins {
         try {
             byName.admit(key);
         } catch (AttuneException refused) {
-            byAddress.refund(address);
+            byAddress.finish(address, false);
             throw refused;
         }
         // A check that cannot even start becomes a failed future, and is refunded too.
         return CompletableFuture.completedFuture(check)
                 .thenCompose(Supplier::get)
                 .whenComplete((result, failure) -> {
-                    if (failure == null && result.isEmpty()) {
-                        // The name is omitted, because people type their password into the wrong field.
-                        LOG.info("event=login-refused address={}", address);
-                        return;
-                    }
-                    byName.refund(key);
-                    byAddress.refund(address);
+                    boolean wrong = failure == null && result.isEmpty();
+                    // The name is omitted, because people type their password into the wrong field.
+                    if (wrong) LOG.info("event=login-refused address={}", address);
+                    byName.finish(key, wrong);
+                    byAddress.finish(address, wrong);
                 });
     }
 

@@ -13,6 +13,7 @@ import dev.attune.server.datadir.PrivateFile;
 import dev.attune.server.login.IdentityProvider;
 import dev.attune.server.login.LdapDirectory;
 import dev.attune.server.login.LdapOptions;
+import dev.attune.server.login.LoginRecheck;
 import dev.attune.server.login.LoginRoutes;
 import dev.attune.server.login.PasswordLogins;
 import dev.attune.server.login.ProviderOptions;
@@ -22,6 +23,7 @@ import dev.attune.services.auth.AccessKeys;
 import dev.attune.services.auth.BrowserSessions;
 import dev.attune.services.auth.LoginService;
 import dev.attune.services.auth.PasswordHasher;
+import dev.attune.services.auth.PeopleService;
 import dev.attune.services.auth.TokenRateLimiter;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.auth.UserService;
@@ -121,9 +123,12 @@ final class AccessWiring {
         LoginService logins = new LoginService(store, audit, clock);
         new BrowserSessionRoutes(sessions, logins, cookie, clock).mount(table);
         UserService users = new UserService(store, logins, new PasswordHasher(PasswordHasher.ITERATIONS), audit);
-        new UserRoutes(users).mount(table);
+        new UserRoutes(users, new PeopleService(users, tokens, clock)).mount(table);
         PasswordLogins passwords = new PasswordLogins(users, logins, () -> directory, System::nanoTime);
         new LoginRoutes(logins, passwords, () -> provider).mount(table);
+        LoginRecheck recheck = new LoginRecheck(
+                logins, () -> directory.filter(ldap -> core.status().isLeader()));
+        core.threads().timer().scheduleWithFixedDelay(recheck::start, 1, 1, TimeUnit.MINUTES);
         return signing;
     }
 }

@@ -27,6 +27,7 @@ import dev.attune.server.api.WatchRoutes;
 import dev.attune.server.backup.BackupOptions;
 import dev.attune.server.backup.BackupSchedule;
 import dev.attune.server.datadir.DataDirectory;
+import dev.attune.server.datadir.FormatMarker;
 import dev.attune.server.datadir.MemberFile;
 import dev.attune.server.grpc.KvService;
 import dev.attune.server.login.LdapOptions;
@@ -78,6 +79,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -94,8 +96,9 @@ import org.slf4j.LoggerFactory;
 
 /** A whole node: disk, peers, log, state and the API's port. Started and closed by one thread. */
 public final class AttuneNode implements AutoCloseable {
-    /** The version that is reported to clients. */
-    public static final String VERSION = AttuneVersion.TEXT;
+    /** The version that is reported to clients, with the commit if the build knew it. */
+    public static final String VERSION =
+            Objects.requireNonNullElse(AttuneNode.class.getPackage().getImplementationVersion(), AttuneVersion.TEXT);
 
     private static final Logger LOG = LoggerFactory.getLogger(AttuneNode.class);
     private static final Duration DRAIN = Duration.ofSeconds(3);
@@ -107,6 +110,7 @@ public final class AttuneNode implements AutoCloseable {
     private final Steps metricStep;
     private final PrometheusClient prometheus = new PrometheusClient();
     private final DataDirectory data;
+    private final FormatMarker formatMarker;
     private final SecretKeyFile secretKeys;
     private final SecretKeyTransfer keyTransfer;
     private final RequestMetrics requests = new RequestMetrics();
@@ -159,6 +163,7 @@ public final class AttuneNode implements AutoCloseable {
             transport.close();
             throw e;
         }
+        formatMarker = new FormatMarker(data, core::readFormat, onFatal);
         boolean confidential = options.peerTls().isPresent()
                 || transport.listening().getAddress().isLoopbackAddress();
         keyTransfer = new SecretKeyTransfer(core, transport, secretKeys, confidential);
@@ -207,6 +212,7 @@ public final class AttuneNode implements AutoCloseable {
     private void startBackgroundWork() {
         renewal.start(core.threads());
         core.threads().timer().scheduleWithFixedDelay(secretKeys::reload, 1, 1, TimeUnit.SECONDS);
+        core.threads().timer().scheduleWithFixedDelay(formatMarker::update, 0, 1, TimeUnit.SECONDS);
         core.setUpkeepSource(this::upkeep);
         core.seekLeader(options.self(peerPort(), apiPort));
         // From then on the state names the members, and knows who has left.
@@ -534,6 +540,7 @@ public final class AttuneNode implements AutoCloseable {
         await(CompletableFuture.allOf(listener.shutdown(DRAIN), facades.shutdown(DRAIN)), DRAIN.plusSeconds(1));
         await(instanceWiring.withdraw(), DRAIN);
         await(core.stepDown(), Duration.ofSeconds(3));
+        formatMarker.update();
         core.close();
         transport.close();
         await(vertx.close().toCompletionStage().toCompletableFuture(), Duration.ofSeconds(3));

@@ -35,6 +35,7 @@ import dev.attune.server.state.WatchLoop;
 import dev.attune.services.cluster.ClusterOperations;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
+import dev.attune.services.cluster.StoredLevel;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.LeaseTracker;
@@ -241,6 +242,12 @@ public final class NodeCore implements AutoCloseable {
     /** The identity of the data; empty before the cluster was initialised. */
     public String clusterId() {
         return ReplicatedCluster.clusterId(host);
+    }
+
+    /** Returns the data format in this member's state. */
+    int readFormat() {
+        return host.inspect(store -> StoredLevel.readFormat(range ->
+                ((OperationResult.Range) KeyspaceClient.present(store.read(Operation.Range.of(range)))).keyValues()));
     }
 
     /** This member's newest revision. */

@@ -133,6 +133,7 @@ public final class Restore {
                         Store.open(MvRevisionStore.open(DataDirectory.state(directory), RevisionOptions.defaults()));
                 CheckedSnapshotReader content = SnapshotFiles.readOnly(backup)) {
             store.restore(content);
+            NodeIdentity.requireSupported(backup.toString(), StoredLevel.readFormat(range -> read(store, range)));
             long index = store.appliedIndex() + 1;
             CommandResult done = store.apply(index, new Command.Mutate(null, newIdentity(store, options, clusterId)));
             if (done.error() != null) throw new IOException("the new identity was refused: " + done.message());

@@ -85,6 +85,7 @@ final class AuditedRoutesTest {
             Map.entry("userCreate", "user.create"),
             Map.entry("userUpdate", "user.update"),
             Map.entry("userResetPassword", "user.reset-password"),
+            Map.entry("userRevoke", "user.delete"),
             Map.entry("userDelete", "user.delete"),
             Map.entry("groupPut", "group.put"),
             Map.entry("groupRemove", "group.remove"),
@@ -337,6 +338,8 @@ final class AuditedRoutesTest {
         as.done("PUT", "/api/v1/users/ann", "{\"role\":\"publisher\"}");
         as.done("PUT", "/api/v1/users/ann/password", "{}");
         as.done("DELETE", "/api/v1/users/ann", "");
+        as.done("POST", "/api/v1/users", "{\"name\":\"bob\",\"role\":\"reader\"}");
+        as.done("DELETE", "/api/v1/users/bob/access", "");
         as.done("POST", "/api/v1/session/links", "");
         CookieClient browser = new CookieClient(as.node);
         browser.open(as.node.administrator(), "");

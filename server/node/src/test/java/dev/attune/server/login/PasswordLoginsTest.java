@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.http.RetryLaterException;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.auth.LoginService;
@@ -14,6 +15,7 @@ import dev.attune.services.auth.UserService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 final class PasswordLoginsTest {
     private static final Principal ADMIN = Callers.administrator("root");
-    private static final String PASSWORD = "the right one";
+    private static final String PASSWORD = "the right one for ann";
 
     @AutoClose
     private final StoreKeyspace store = new StoreKeyspace();
@@ -65,5 +67,30 @@ final class PasswordLoginsTest {
 
         assertRefused("ann", PASSWORD, "guesser", "Too many wrong passwords");
         assertAccepted("home");
+    }
+
+    @Test
+    void domainPrefix_isIgnored_alsoByTheLimit_whichSaysHowLongToWait() {
+        assertThat(passwords
+                        .logIn("CORP\\ann", PASSWORD, "home")
+                        .join()
+                        .record()
+                        .name())
+                .isEqualTo("ann");
+        for (int i = 0; i < 5; i++) assertRefused("D" + i + "\\ann", "guess", "home", "Wrong name");
+
+        assertThatThrownBy(() -> passwords.logIn("ann", PASSWORD, "home"))
+                .isInstanceOfSatisfying(RetryLaterException.class, refusal -> assertThat(refusal.seconds())
+                        .isEqualTo(61));
+    }
+
+    @Test
+    void overlappingLogins_areNotCalledWrongPasswords() {
+        GuessLimiter limiter = new GuessLimiter(1, Duration.ofMinutes(1), nanos::get);
+        limiter.admit("ann");
+        assertThatThrownBy(() -> limiter.admit("ann")).hasMessageContaining("under way");
+
+        limiter.finish("ann", true);
+        assertThatThrownBy(() -> limiter.admit("ann")).hasMessageContaining("wrong passwords");
     }
 }

@@ -1,9 +1,11 @@
 package dev.attune.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.api.cluster.LevelPreview;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.consensus.MemberId;
@@ -15,9 +17,16 @@ import dev.attune.model.kv.Operation;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.auth.LoginService;
+import dev.attune.services.auth.PasswordHasher;
+import dev.attune.services.auth.TokenService;
+import dev.attune.services.auth.UserService;
+import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.level.LevelService;
 import dev.attune.services.publish.FileServices;
 import dev.attune.storage.revisions.MvRevisionStore;
 import java.io.IOException;
@@ -103,6 +112,45 @@ final class StoredFormatsTest {
                 assertThat(reads.compatibilityLevel().number()).isEqualTo(1);
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Engine.class)
+    void aDirectoryOf1cd661d2_opensWhole_andIsMarkedOnlyByARaisedLevel(Engine engine) throws Exception {
+        unpack("/format-2/1cd661d2-" + engine + ".zip");
+        NodeOptions options =
+                NodeOptions.single(new MemberId("n1"), directory, 0, 0).withEngine(engine);
+        Path identity = directory.resolve("identity.properties");
+        String unmarked = Files.readString(identity);
+        Principal ada = new Principal("ada", Optional.of(Role.ADMIN), "id");
+        for (int start = 0; start < 3; start++) {
+            try (AttuneNode node = AttuneNode.start(options, cause -> {})) {
+                node.ready().get(60, TimeUnit.SECONDS);
+                KeyspaceClient reads = new KeyspaceClient(node.core().keyspace());
+                Audit audit = new Audit(Clock.systemUTC());
+                FileService files = FileServices.create(node.core().keyspace(), Clock.systemUTC())
+                        .reader();
+                var users = new UserService(
+                        reads, new LoginService(reads, audit, Clock.systemUTC()), new PasswordHasher(1), audit);
+                var levels = new LevelService(
+                        reads, files, new TokenService(node.core().keyspace(), Clock.systemUTC()), audit);
+
+                assertThat(releases(reads)).hasSize(2);
+                assertThat(value(reads, "plain")).isEqualTo("value");
+                assertThat(users.exists("ann@example.org")).isTrue();
+                assertThat(reads.compatibilityLevel().number()).isEqualTo(2);
+                assertThat(levels.preview(ada).behaviors())
+                        .filteredOn(each -> each.name().equals("yaml-tags-refused"))
+                        .flatExtracting(LevelPreview.Behavior::affected)
+                        .containsExactly("prod/orders/default/application.yaml");
+                if (start == 1) levels.set(ada, 3);
+                levels.set(ada, 2);
+            }
+            assertThat(Files.readString(identity).equals(unmarked)).isEqualTo(start == 0);
+        }
+
+        Files.writeString(identity, Files.readString(identity).replace("format 3", "format 4"));
+        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 3");
     }
 
     private static String value(KeyspaceClient reads, String key) throws Exception {

@@ -3,8 +3,10 @@ package dev.attune.services.auth;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -66,14 +69,10 @@ public final class LoginService {
     /** A login that becomes valid when its writes are committed. */
     record Planned(TokenService.Created token, List<Operation> writes) {}
 
-    /** Makes the token of a person; refuses one who would have no right at all. */
+    /** Issues a login, and gives the person's earlier logins the same permissions. Refuses a person without any. */
     public TokenService.Created logIn(Person person) {
-        Operation.Range names = Operation.Range.of(Scope.allGroups()).withView(Operation.View.KEYS_ONLY);
-        KeyspaceClient.Found known = reads.found(names, ReadLevel.LINEARIZABLE);
-        List<String> groups = known.keyValues().stream()
-                .map(each -> Scope.groupOf(each.key()))
-                .filter(person.groups()::contains)
-                .toList();
+        List<String> groups = findGroups(person);
+        update(person, groups);
         if (person.role() == Role.SCOPED && groups.isEmpty())
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED,
@@ -89,6 +88,56 @@ public final class LoginService {
         // An administrator must be able to log in to revoke tokens.
         reads.runWithoutListLimit(new Operation.Txn(List.of(), login.writes(), List.of()));
         return login.token();
+    }
+
+    /** Returns the names of Attune's groups. */
+    public List<String> listGroups() {
+        Operation.Range names = Operation.Range.of(Scope.allGroups()).withView(Operation.View.KEYS_ONLY);
+        return reads.found(names, ReadLevel.LINEARIZABLE).keyValues().stream()
+                .map(each -> Scope.groupOf(each.key()))
+                .toList();
+    }
+
+    private List<String> findGroups(Person person) {
+        return listGroups().stream().filter(person.groups()::contains).toList();
+    }
+
+    /** Returns the level whose defaults logins follow. */
+    public CompatibilityLevel compatibilityLevel() {
+        return reads.compatibilityLevel();
+    }
+
+    /** Returns the names that have an active login from a source. */
+    public Set<String> listNames(LoginSource source) {
+        return logins("").stream()
+                .filter(each -> each.source() == source && !each.isExpired(clock.millis()))
+                .map(TokenRecord::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Gives a person's active logins the permissions that their source reports now. Without any, the logins end. */
+    public void update(Person person) {
+        update(person, findGroups(person));
+    }
+
+    private void update(Person person, List<String> groups) {
+        boolean ends = (person.role() == Role.SCOPED && groups.isEmpty()) || groups.size() > Scope.GROUPS_MAX;
+        String author = "login:" + person.source().word();
+        for (TokenRecord login : listActive(person.name(), person.source())) {
+            List<Operation> writes = new ArrayList<>();
+            String target = login.id() + " " + login.name();
+            if (ends) {
+                writes.addAll(end(login));
+                writes.add(audit.record(author, "token.revoke", target, "no longer has access"));
+            } else {
+                TokenRecord updated = login.withAccess(person.role(), new Scope(List.of(), groups));
+                if (updated.equals(login)) continue;
+                writes.add(Operation.Put.of(login.key(), updated.value()));
+                writes.add(audit.record(
+                        author, "token.update", target, person.role().word() + " " + groups));
+            }
+            reads.runWithoutListLimit(new Operation.Txn(List.of(Compare.exists(login.key())), writes, List.of()));
+        }
     }
 
     Planned plan(String name, Role role, Scope scope, LoginSource source) {

@@ -6,6 +6,7 @@ import dev.attune.access.KeyGrant;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.Authorizer;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
@@ -219,7 +220,7 @@ public final class TokenService implements Authorizer {
         writes.add(Operation.Delete.of(revoked.key()));
         writes.add(Operation.Delete.of(SigningKey.key(id)));
         if (revoked.isFromFile()) writes.add(Operation.Put.of(revoked.revocationKey(), Bytes.EMPTY));
-        writes.add(audit.record(caller.name(), "token.revoke", id, ""));
+        writes.add(audit.record(caller.name(), "token.revoke", id, revoked.name()));
         Operation txn = new Operation.Txn(target.unchanged(), writes, List.of());
         requireSucceeded(Futures.await(keyspace.write(new Command.Mutate(null, txn))));
     }
@@ -252,11 +253,14 @@ public final class TokenService implements Authorizer {
             if (token.isAdministratorToken() && !token.id().equals(id) && !token.isExpired(clock.millis()))
                 others.add(stored);
         });
-        if (others.isEmpty())
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "This is the last administrator's token; make another administrator first.");
+        if (others.isEmpty()) throw lastAdministrator();
         return others.get(0);
+    }
+
+    static AttuneException lastAdministrator() {
+        return new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "This is the last administrator's token; make another administrator first.");
     }
 
     /** Hears of rights that end, on a server thread; must not block. */
@@ -350,12 +354,19 @@ public final class TokenService implements Authorizer {
                         Optional.of(record.role()),
                         record.id(),
                         record.expiresMillis(),
-                        new FilePermissions(fileGrants.intern(rights.files()
-                                .with(FilePermissions.of(record.role()).grants())
-                                .grants())),
+                        toPermissions(rights.files()
+                                .with(FilePermissions.of(record.role()).grants())),
                         record.scope().groups(),
                         revision,
                         keyGrants.intern(rights.keys())));
+    }
+
+    private FilePermissions toPermissions(FilePermissions granted) {
+        // Reading the level costs a lookup, and few grants depend on it.
+        boolean foldersOnly =
+                granted.grants().stream().anyMatch(each -> each.file().contains("/"))
+                        && !keyspace.compatibilityLevel().enables(CompatibilityLevel.Behavior.OVERLAY_GRANTS);
+        return new FilePermissions(fileGrants.intern(granted.grants()), foldersOnly);
     }
 
     private static CompletableFuture<Principal> unknown() {

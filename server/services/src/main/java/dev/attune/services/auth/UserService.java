@@ -3,6 +3,7 @@ package dev.attune.services.auth;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.CallerNames;
@@ -40,18 +41,25 @@ public final class UserService {
     }
 
     /**
-     * A user without the password.
+     * A person who logs in, without the password.
      *
      * @param lastLoginMillis 0 before the first login
      */
-    public record User(String name, Role role, Scope scope, long createdMillis, long lastLoginMillis) {}
+    public record User(
+            String name, Role role, Scope scope, long createdMillis, long lastLoginMillis, LoginSource source) {}
 
     /** Returns all users, ordered by name. */
     public List<User> list(Principal caller) {
         caller.require(Permission.ADMIN);
         return MappedList.of(reads.range(UserRecord.all(), ReadLevel.LINEARIZABLE), stored -> {
             UserRecord user = UserRecord.decode(stored.value());
-            return new User(user.name(), user.role(), user.scope(), user.createdMillis(), user.lastLoginMillis());
+            return new User(
+                    user.name(),
+                    user.role(),
+                    user.scope(),
+                    user.createdMillis(),
+                    user.lastLoginMillis(),
+                    LoginSource.LOCAL);
         });
     }
 
@@ -68,7 +76,7 @@ public final class UserService {
         requireValidAccess(role, scope);
         reads.requireFeature(ClusterFeature.USERS);
         String password = chosen.orElseGet(hasher::generate);
-        UserRecord user = new UserRecord(name, role, scope, hasher.hash(password), audit.millis(), 0);
+        UserRecord user = new UserRecord(name, role, scope, hashNew(name, password), audit.millis(), 0);
         List<Operation> writes = List.of(user.toPut(), audit.record(caller.name(), "user.create", name, role.word()));
         if (!reads.run(new Operation.Txn(List.of(Compare.absent(UserRecord.key(name))), writes, List.of()))
                 .succeeded())
@@ -111,7 +119,7 @@ public final class UserService {
         caller.require(Permission.ADMIN);
         require(name);
         String password = chosen.orElseGet(hasher::generate);
-        PasswordHasher.Hash hash = hasher.hash(password);
+        PasswordHasher.Hash hash = hashNew(name, password);
         change(name, (user, active) -> {
             List<Operation> writes = endLogins(active, "");
             writes.add(user.withPassword(hash).toPut());
@@ -132,7 +140,7 @@ public final class UserService {
         PasswordHasher.Hash checked =
                 UserRecord.decode(require(own.name()).value()).password();
         if (!hasher.matches(current, checked)) return false;
-        PasswordHasher.Hash hash = hasher.hash(password);
+        PasswordHasher.Hash hash = hashNew(own.name(), password);
         change(own.name(), (user, active) -> {
             requireUnchanged(user, checked);
             List<Operation> writes = endLogins(active, own.id());
@@ -189,6 +197,14 @@ public final class UserService {
                     .succeeded()) return;
         }
         throw modifiedConcurrently();
+    }
+
+    private PasswordHasher.Hash hashNew(String name, String password) {
+        Optional<String> weakness = PasswordRules.findWeakness(name, password);
+        if (weakness.isPresent()
+                && reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.WEAK_PASSWORDS_REFUSED))
+            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, weakness.get());
+        return hasher.hash(password);
     }
 
     private static List<Operation> endLogins(List<TokenRecord> active, String exceptId) {

@@ -1,10 +1,12 @@
 package dev.attune.services.checks;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.YamlTags;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.config.template.TemplateRenderer;
@@ -51,6 +53,9 @@ public final class ContentChecker {
         Coordinate file = snapshot.file();
         catalog.requireKnownNames(snapshot);
         ContentFeatures.require(store, file, content);
+        Optional<YamlTags.InvalidTag> tag = YamlTags.findInvalid(content);
+        if (tag.isPresent() && store.compatibilityLevel().enables(CompatibilityLevel.Behavior.YAML_TAGS_REFUSED))
+            throw tag.get().toFailure();
         ServedFormat.requireDeclared(snapshot, content);
         ServedFormat.requireUnambiguous(file, content);
         UnusableSecrets unusable = UnusableSecrets.find(secrets, file, content);

@@ -7,12 +7,15 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.keyspace.ClusterFeature;
 import java.util.List;
 import java.util.function.Function;
 
 /** The record of the cluster's {@link CompatibilityLevel}: its number, in decimal. */
 public final class StoredLevel {
     public static final Bytes KEY = SystemKeys.of("cluster/level");
+
+    private static final Bytes FORMAT_KEY = SystemKeys.of("cluster/format");
 
     /** The level of 7b562636, the last version that stored none. */
     private static final int LAST_UNSTORED = 1;
@@ -41,5 +44,17 @@ public final class StoredLevel {
     /** Returns the write that stores a level unless there is one. It must precede any change of the member records. */
     public static Operation putIfAbsent(CompatibilityLevel level) {
         return new Operation.Txn(List.of(Compare.absent(KEY)), List.of(put(level)), List.of());
+    }
+
+    /** Returns the feature level that a version needs to open this data. Setting a lower level does not lower it. */
+    public static int readFormat(Function<KeyRange, List<KeyValue>> store) {
+        return store.apply(KeyRange.key(FORMAT_KEY)).stream()
+                .mapToInt(each -> Integer.parseInt(each.value().toUtf8()))
+                .reduce(read(store).number(), Math::max);
+    }
+
+    /** Returns the write after which earlier versions refuse the nodes' data directories. */
+    public static Operation ruleOutDowngrade() {
+        return Operation.Put.of(FORMAT_KEY, Bytes.utf8(Integer.toString(ClusterFeature.SUPPORTED_LEVEL)));
     }
 }

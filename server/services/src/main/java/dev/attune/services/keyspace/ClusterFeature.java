@@ -31,6 +31,7 @@ public enum ClusterFeature {
     CANARY_CHANGES(2, "A change with a canary rule"),
     REPEATED_KEYS(2, "A YAML key that is both dotted and nested"),
     OBSERVER_GRANTS(3, "The permission observe"),
+    THIRD_LEVEL(3, "Compatibility level 3"),
     VOTE_QUERIES(3, "A vote outside a rollout"),
     ;
 

@@ -8,6 +8,7 @@ import dev.attune.config.format.DataFiles;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.format.YamlTags;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.config.Coordinate;
@@ -28,22 +29,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Collects the files and tokens that some behaviors would affect. Not thread-safe. */
 final class LevelImpact {
     private static final int LISTED_MAX = 50;
 
     private final List<Behavior> behaviors;
+    private final Map<String, FilePermissions> tokens;
     private final Map<String, FilePermissions> unaffectedTokens;
     private final Map<Behavior, List<String>> listed = new EnumMap<>(Behavior.class);
     private final Map<Behavior, Integer> counts = new EnumMap<>(Behavior.class);
 
     LevelImpact(List<Behavior> behaviors, Map<String, FilePermissions> tokens) {
         this.behaviors = behaviors;
+        this.tokens = tokens;
         this.unaffectedTokens = new TreeMap<>(tokens);
     }
 
     void inspect(Coordinate file, FileView view) {
+        if (behaviors.contains(Behavior.OVERLAY_GRANTS)) findWidenedGrants(file);
         Document content;
         try {
             content = Document.stored(file.file(), view.format(), view.release().text(), NodeLimits.parsing());
@@ -60,6 +65,14 @@ final class LevelImpact {
         }
     }
 
+    private void findWidenedGrants(Coordinate file) {
+        tokens.forEach((token, permissions) -> {
+            FilePermissions before = new FilePermissions(permissions.grants(), true);
+            if (Stream.of(Verb.values()).anyMatch(verb -> permissions.allows(verb, file) && !before.allows(verb, file)))
+                add(Behavior.OVERLAY_GRANTS, "token " + token + ", which gains access to " + file);
+        });
+    }
+
     private static boolean affects(Behavior behavior, Document content) {
         Map<String, String> keys = content.keys();
         boolean flags = keys != null
@@ -74,7 +87,9 @@ final class LevelImpact {
             case SPRING_BOOLEANS_NORMALIZED -> !content.normalizeBooleans().equals(content.documents());
             case DATA_FILES_NOT_EXPORTED -> keys != null && DataFiles.isDataFile(content.file(), content.bytes(), keys);
             case STRAY_SECRET_MARKS_REFUSED -> FreeText.hasSecret(content.text());
-            case PROMOTION_KEEPS_SECRETS, SECRETS_NAMED -> content.text().contains(SecretSyntax.ENCRYPTED_START);
+            case YAML_TAGS_REFUSED -> YamlTags.findInvalid(content).isPresent();
+            case PROMOTION_KEEPS_SECRETS, SECRETS_NAMED, REPLACED_SECRETS_ENCRYPTED ->
+                content.text().contains(SecretSyntax.ENCRYPTED_START);
             case GOALS_NEED_NO_GAIN ->
                 hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0 && each.isGoalWithoutGain());
             case GUARDS_CRITICAL -> hasPolicy(content, each -> !each.guards().isEmpty());

@@ -17,6 +17,7 @@ import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Reads, previews and sets the cluster's {@link CompatibilityLevel}. Thread-safe; the methods block. */
@@ -44,7 +45,7 @@ public final class LevelService {
     /** Returns what the higher levels would change. Reads the current release of every file. */
     public LevelPreview preview(Principal caller) {
         caller.require(Permission.ADMIN);
-        CompatibilityLevel level = StoredLevel.read(range -> store.range(range, ReadLevel.LINEARIZABLE));
+        CompatibilityLevel level = readLatest();
         if (level.number() >= NEWEST) return new LevelPreview(level.number(), NEWEST, List.of());
         LevelImpact impact =
                 new LevelImpact(level.listAddedBy(CompatibilityLevel.NEWEST), tokens.listPermissions(caller));
@@ -56,6 +57,10 @@ public final class LevelService {
         return new LevelPreview(level.number(), NEWEST, impact.describe());
     }
 
+    private CompatibilityLevel readLatest() {
+        return StoredLevel.read(range -> store.range(range, ReadLevel.LINEARIZABLE));
+    }
+
     private void inspect(Principal caller, Coordinate file, LevelImpact impact) {
         try {
             impact.inspect(file, files.read(caller, file, ReadLevel.STALE));
@@ -65,15 +70,20 @@ public final class LevelService {
         }
     }
 
-    /** Sets a higher or a lower level. Fails with {@code FAILED_PRECONDITION} while a node has a version without levels. */
+    /**
+     * Sets a higher or a lower level. Raising it rules out a downgrade for good, because the data that a level leads to outlasts it. Fails
+     * with {@code FAILED_PRECONDITION} while a node has a version without that level.
+     */
     public LevelInfo set(Principal caller, int level) {
         caller.require(Permission.ADMIN);
         if (level < 0 || level > NEWEST)
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "level: " + level + " (expected: 0.." + NEWEST + ")");
-        store.requireFeature(ClusterFeature.COMPATIBILITY_LEVEL);
-        List<Operation> writes = List.of(
-                StoredLevel.put(new CompatibilityLevel(level)),
-                audit.record(caller.name(), "cluster.level", "", "level " + level));
+        store.requireFeature(level == NEWEST ? ClusterFeature.THIRD_LEVEL : ClusterFeature.COMPATIBILITY_LEVEL);
+        int current = readLatest().number();
+        List<Operation> writes = new ArrayList<>();
+        writes.add(StoredLevel.put(new CompatibilityLevel(level)));
+        if (level > current || current == NEWEST) writes.add(StoredLevel.ruleOutDowngrade());
+        writes.add(audit.record(caller.name(), "cluster.level", "", "level " + level));
         store.run(new Operation.Txn(List.of(), writes, List.of()));
         return new LevelInfo(level, NEWEST);
     }

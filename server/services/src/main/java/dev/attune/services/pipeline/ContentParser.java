@@ -116,8 +116,11 @@ final class ContentParser {
                 file.toString(), current.parse(file.file(), NodeLimits.parsing()), snapshot.format(), content);
     }
 
-    private static Bytes restoreMarks(FileSnapshot snapshot, StoredRelease current, Bytes content) {
+    private Bytes restoreMarks(FileSnapshot snapshot, StoredRelease current, Bytes content) {
         if (!hasSecrets(current)) return content;
+        // Nacos clients never see the marks, so theirs are restored at every level.
+        if (snapshot.requestedType() == null
+                && !level.get().enables(CompatibilityLevel.Behavior.REPLACED_SECRETS_ENCRYPTED)) return content;
         // A release without a declared format may have been parsed as properties, although its type is another.
         Format currentFormat = Objects.requireNonNullElse(
                 current.declaredFormat(), ServedFormat.findStored(snapshot).orElse(snapshot.format()));

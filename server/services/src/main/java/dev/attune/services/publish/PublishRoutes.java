@@ -100,7 +100,10 @@ public final class PublishRoutes implements Routes {
         WriteOptions options = readOptions(request);
         PublishResult done = publisher.publish(
                 request.principal(), FileRequests.coordinate(request), request.body(), options.withFormat(format));
-        return published(done, WriteRequests.warnOfJoinedLines(request));
+        Reply reply = published(done, WriteRequests.warnOfJoinedLines(request));
+        for (String warning : publisher.findLevelWarnings(request.principal(), FileRequests.coordinate(request), done))
+            reply = reply.warning(Optional.of(warning));
+        return reply;
     }
 
     private Reply setKey(Request request) {

@@ -117,6 +117,13 @@ public final class PublishService {
         return pipeline.preview(file, content, base, WriteOptions.because("").toMetadata(caller, file, clock));
     }
 
+    /** Returns the warnings for a release that the caller has just made. */
+    List<String> findLevelWarnings(Principal caller, Coordinate file, PublishResult done) {
+        return done.created()
+                ? new LevelWarnings(store.compatibilityLevel(), files).find(caller, file, done.release())
+                : List.of();
+    }
+
     /** Returns the warning for a deletion; see {@link DependencyCheck}. */
     Optional<String> checkDeletion(Principal caller, Coordinate file, boolean force) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);

@@ -57,7 +57,7 @@ public final class SecretKeys {
     /**
      * Reads the file again and returns whether the keys changed. After a failure, the loaded keys stay in use.
      *
-     * @throws IOException when the file has lost all keys, cannot be read, is malformed, or is readable by others than its owner
+     * @throws IOException when the file has lost all keys, cannot be read, is malformed, or is open to all users
      */
     public boolean reload() throws IOException {
         if (file == null) return false;
@@ -97,8 +97,9 @@ public final class SecretKeys {
 
     private static void requirePrivate(Path file) throws IOException {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) return;
-        Set<PosixFilePermission> allowed = Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
-        if (!allowed.containsAll(Files.getPosixFilePermissions(file)))
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+        if (permissions.contains(PosixFilePermission.OTHERS_READ)
+                || permissions.contains(PosixFilePermission.OTHERS_WRITE))
             throw new IOException(file + ": others may read it (expected: chmod 600)");
     }
 

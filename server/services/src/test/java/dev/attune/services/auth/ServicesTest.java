@@ -125,6 +125,10 @@ final class ServicesTest {
     private final ServiceMatrix matrix = new ServiceMatrix(
             "TokenService.authenticate",
             "LoginService.logIn",
+            "LoginService.update",
+            "LoginService.listNames",
+            "LoginService.listGroups",
+            "LoginService.compatibilityLevel",
             "UserService.logIn",
             "UserService.exists",
             "UserService.hasUsers",
@@ -153,6 +157,7 @@ final class ServicesTest {
                 BrowserSessions.class,
                 LoginService.class,
                 UserService.class,
+                PeopleService.class,
                 Notices.class,
                 OverviewService.class,
                 RestartService.class,
@@ -262,7 +267,7 @@ final class ServicesTest {
                 Permission.ADMIN,
                 ServiceMatrix.run(new RestoreService(reads, audit)::accept));
         keys(new KeyService(store, new OneLease(), audit));
-        UserRows.add(matrix, reads, audit);
+        UserRows.add(matrix, reads, new TokenService(store, Clock.systemUTC()), audit);
         files(files);
         settings(new SettingsService(reads, audit));
         subscriptions(new SharedSubscriptions(store, timer));

@@ -11,12 +11,16 @@ import java.util.Optional;
 final class UserRows {
     private UserRows() {}
 
-    static void add(ServiceMatrix matrix, KeyspaceClient reads, Audit audit) {
+    static void add(ServiceMatrix matrix, KeyspaceClient reads, TokenService tokens, Audit audit) {
         LoginService logins = new LoginService(reads, audit, Clock.systemUTC());
         matrix.row("LoginService.logOut/1", Permission.KNOWN, ServiceMatrix.run(logins::logOut));
         matrix.row("LoginService.findSource/1", Permission.KNOWN, logins::findSource);
         UserService users = new UserService(reads, logins, new PasswordHasher(1), audit);
         Permission admin = Permission.ADMIN;
+        PeopleService people = new PeopleService(users, tokens, Clock.systemUTC());
+        matrix.row("PeopleService.list/1", admin, people::list);
+        matrix.row("PeopleService.listHeld/2", admin, by -> people.listHeld(by, "ann"));
+        matrix.row("PeopleService.revoke/2", admin, by -> people.revoke(by, "nobody"));
         matrix.row("UserService.list/1", admin, users::list);
         matrix.row(
                 "UserService.create/5",

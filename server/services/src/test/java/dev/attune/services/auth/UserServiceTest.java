@@ -3,9 +3,13 @@ package dev.attune.services.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.access.FilePermissions;
+import dev.attune.access.Grant;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.access.Verb;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
@@ -18,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 final class UserServiceTest {
     private static final Principal ADMIN = Callers.administrator("root");
-    private static final String PASSWORD = "café 密码 0123";
+    private static final String PASSWORD = "café 密码 tree 0123";
 
     @AutoClose
     private final StoreKeyspace store = new StoreKeyspace();
@@ -49,7 +53,7 @@ final class UserServiceTest {
     void everySpellingOfAName_isOneUser() {
         create("Li.Wei@example.org", Role.READER);
 
-        assertThat(authenticate(logIn("ｌi.wei@EXAMPLE.org", "cafe\u0301 密码 0123"))
+        assertThat(authenticate(logIn("ｌi.wei@EXAMPLE.org", "cafe\u0301 密码 tree 0123"))
                         .name())
                 .isEqualTo("Li.Wei@example.org");
         assertThat(users.logIn("li.wei@example.org", PASSWORD + " ")).isEmpty();
@@ -63,7 +67,7 @@ final class UserServiceTest {
             assertThatThrownBy(() -> create(name, Role.READER)).hasMessageStartingWith("name:");
         assertThatThrownBy(() -> create("ann", Role.SCOPED)).hasMessageContaining("missing");
         assertThatThrownBy(() -> users.create(ADMIN, "ann", Role.READER, Scope.NONE, Optional.of("short")))
-                .hasMessageContaining("10 to 256");
+                .hasMessageContaining("at least 15");
         Scope misspelled = new Scope(List.of(), List.of("tema"));
         assertThatThrownBy(() -> users.create(ADMIN, "ann", Role.SCOPED, misspelled, Optional.empty()))
                 .hasMessageContaining("no group tema");
@@ -140,5 +144,87 @@ final class UserServiceTest {
             assertThat(each.value().unsafeArray()[0]).isEqualTo((byte) 3);
             assertThat(TokenRecord.of(each.key(), each.value())).isEqualTo(each);
         }
+    }
+
+    @Test
+    void guessablePassword_isRefusedFromLevel3() {
+        for (String weak : List.of(
+                "password123",
+                "123456789012345",
+                "Password123456789!",
+                "Winter2026Winter2026",
+                "aaaaaaaaaaaaaaaa",
+                "QWERTYUIOPasdfgh",
+                "Ann@example.org1",
+                "correcthorsebatterystaple"))
+            assertThatThrownBy(
+                            () -> users.create(ADMIN, "ann@example.org", Role.READER, Scope.NONE, Optional.of(weak)),
+                            weak)
+                    .hasMessageStartingWith("password:");
+        for (String good : List.of("the river is wide", "otter lamp quiet 7", "Xk3$9vLq2#mZp8w", "我家门前有两棵树一棵是枣树另一棵也是"))
+            assertThat(PasswordRules.findWeakness("ann", good)).as(good).isEmpty();
+
+        store.setCompatibilityLevel(2);
+        users.create(ADMIN, "ann", Role.READER, Scope.NONE, Optional.of("password123"));
+        store.setCompatibilityLevel(3);
+        assertThat(users.logIn("ann", "password123")).isPresent();
+    }
+
+    @Test
+    void revoke_endsEverythingWithTheName_butNotTheLastAdministrator() {
+        PeopleService people = new PeopleService(users, tokens, clock);
+        create("ann", Role.READER);
+        List<String> held = List.of(
+                logIn("ann", PASSWORD),
+                logins.logIn(new LoginService.Person("Ann", Role.ADMIN, Set.of(), LoginSource.LDAP))
+                        .token(),
+                tokens.create(ADMIN, "ANN", Role.ADMIN, Optional.empty(), Scope.NONE)
+                        .token());
+        assertThat(people.list(ADMIN))
+                .extracting(UserService.User::source)
+                .containsExactly(LoginSource.LOCAL, LoginSource.LDAP);
+        assertThatThrownBy(() -> people.revoke(ADMIN, "ann")).hasMessageContaining("last administrator");
+        held.forEach(this::authenticate);
+        String other = tokens.create(ADMIN, "anna", Role.ADMIN, Optional.empty(), Scope.NONE)
+                .token();
+
+        assertThat(people.revoke(ADMIN, "ann").tokens()).hasSize(3);
+
+        held.forEach(this::assertRevoked);
+        assertThat(people.list(ADMIN)).isEmpty();
+        assertThat(authenticate(other).name()).isEqualTo("anna");
+        assertThatThrownBy(() -> people.revoke(ADMIN, "ann")).hasMessageContaining("No user, login or token");
+    }
+
+    @Test
+    void newLogin_givesTheEarlierOnesItsPermissions_orEndsThem() {
+        String first = logins.logIn(new LoginService.Person("a@b", Role.ADMIN, Set.of(), LoginSource.OIDC))
+                .token();
+
+        logins.logIn(new LoginService.Person("a@b", Role.READER, Set.of(), LoginSource.OIDC));
+        assertThat(authenticate(first).role()).contains(Role.READER);
+
+        assertThatThrownBy(() -> logins.logIn(new LoginService.Person("a@b", Role.SCOPED, Set.of(), LoginSource.OIDC)))
+                .hasMessageContaining("in no group");
+        assertRevoked(first);
+    }
+
+    @Test
+    void folderGrant_coversAnOverlayOnlyFromLevel2() {
+        Scope scope = new Scope(List.of(new Grant("live", "orders", "east/*", Set.of(Verb.RELEASE))), List.of());
+        String token = tokens.create(ADMIN, "east", Role.SCOPED, Optional.empty(), scope)
+                .token();
+        Coordinate overlay = new Coordinate("live", "orders", "east", "app.yaml");
+
+        store.setCompatibilityLevel(1);
+        FilePermissions before = authenticate(token).rights();
+        assertThat(before.allows(Verb.RELEASE, new Coordinate("live", "orders", "default", "east/app.yaml")))
+                .isTrue();
+        assertThat(before.allows(Verb.READ, overlay)).isFalse();
+        assertThat(before.onlyReading().allowsInSomeOverlay(Verb.READ, "live", "orders", "app.yaml"))
+                .isFalse();
+
+        store.setCompatibilityLevel(2);
+        assertThat(authenticate(token).rights().allows(Verb.RELEASE, overlay)).isTrue();
     }
 }

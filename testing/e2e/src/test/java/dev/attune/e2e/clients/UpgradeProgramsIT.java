@@ -91,21 +91,29 @@ final class UpgradeProgramsIT {
                 awaitGreeting(application, "again");
                 checkRaisedLevel(cluster.cli(), current, requests);
             }
+
+            administrator.call("PUT", "/api/v1/cluster/level", "{\"level\": 1}");
+            node.stop();
+            node.useRelease(lib);
+            node.start();
+            node.awaitExit(TIMEOUT);
+            assertThat(Files.readString(node.log())).contains("data format 3, which needs a later version of Attune");
         }
     }
 
     private void checkRaisedLevel(CliProcess cli, Command current, Map<String, String> before) throws Exception {
-        boolean wasFirstLevel = administrator
-                        .json("GET", "/api/v1/cluster/level", "")
-                        .path("level")
-                        .asInt()
-                == 0;
+        int level = administrator
+                .json("GET", "/api/v1/cluster/level", "")
+                .path("level")
+                .asInt();
+        boolean wasFirstLevel = level == 0;
         assertThat(cli.runOrFail("cluster", "doctor")).contains("attune cluster level");
         String preview = cli.runOrFail("cluster", "level");
-        assertThat(preview).contains("Level 2:", "prod/shop/default/application.properties");
+        assertThat(preview).contains("Level 3:", "cannot be downgraded");
+        if (level < 2) assertThat(preview).contains("Level 2:", "prod/shop/default/application.properties");
         if (wasFirstLevel) assertThat(preview).contains("prod/flags/default/flags.json", "token programs");
 
-        cli.runOrFail("cluster", "level", "2");
+        assertThat(cli.runOrFail("cluster", "level", "3")).contains("can no longer be downgraded");
 
         assertThat(current.run("env", "--env=prod", "--app=shop").code()).isNotZero();
         Map<String, String> changed = sendRequests();

@@ -11,6 +11,7 @@ import dev.attune.ports.Ports;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,8 @@ final class PasswordLoginIT {
     static void start() throws Exception {
         ldap = OpenLdapServer.start(directory.resolve("ldap"));
         Path password = Files.writeString(Files.createTempFile(directory, "ldap", ".txt"), "service-password\r\n");
+        // As Kubernetes mounts a Secret.
+        Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("r--r-----"));
         cluster = ServerCluster.prepare(1, directory);
         node = cluster.servers().get(0);
         // The first server is down.
@@ -50,6 +53,7 @@ final class PasswordLoginIT {
                 "--ldap-url=ldaps://127.0.0.1:" + Ports.free() + ",ldap://127.0.0.1:" + ldap.port(),
                 "--ldap-ca=" + ldap.certificate(),
                 "--ldap-base-dn=dc=example,dc=org",
+                "--ldap-group-base-dn=dc=example,dc=org",
                 "--ldap-bind-dn=cn=attune,dc=example,dc=org",
                 "--ldap-bind-password-file=" + password,
                 "--ldap-roles=sre=admin",
@@ -80,6 +84,11 @@ final class PasswordLoginIT {
         wang.ok("a: 1", "put", "prod/orders/wang.yaml");
         wang.refused("a: 1", "put", "prod/billing/wang.yaml");
         assertThat(wang.ok("", "history", "prod/orders/wang.yaml")).contains("王芳");
+
+        assertThat(administrator.ok("", "user", "list")).containsPattern("王芳 +scoped +ldap .* orders");
+        assertThat(administrator.ok("", "user", "revoke", "王芳")).contains("revoked ldap login", "can log in again");
+        wang.refused("", "get", FILE);
+        assertThat(Files.readString(node.log())).containsOnlyOnce("event=ldap-server-skipped");
     }
 
     @Test
@@ -93,6 +102,8 @@ final class PasswordLoginIT {
             assertThat(logIn(attempt.get(0), attempt.get(1)).body())
                     .as("%s", attempt)
                     .contains("UNAUTHENTICATED", "Wrong name or password.");
+        assertThat(Files.readString(node.log()))
+                .containsPattern("event=ldap-refused account=.*Ann.*invalid credentials");
     }
 
     @Test
@@ -109,11 +120,12 @@ final class PasswordLoginIT {
         li.refused("a: 1", "put", "prod/orders/li.yaml");
         administrator.ok("", "user", "update", name, "--role", "reader", "--group", "orders");
         li.ok("a: 1", "put", "prod/orders/li.yaml");
-        li.ok(password + "\nmy own password\n", "user", "change-password");
+        li.ok(password + "\notter lamp quiet\n", "user", "change-password");
         assertThat(administrator.ok("", "user", "list")).containsPattern(name + " +reader .* orders");
         assertThat(administrator.ok("", "audit", "list", "--who", name)).contains("login", "user.change-password");
 
-        administrator.ok("", "user", "delete", name);
+        administrator.ok("", "token", "create", name, "--role", "reader");
+        assertThat(administrator.run("", "user", "delete", name).err()).contains("still valid: 1");
         assertThat(li.refused("", "get", FILE)).contains("attune login");
     }
 
@@ -151,10 +163,10 @@ final class PasswordLoginIT {
             browser.click("张三");
             browser.click("Change password");
             browser.fill("Current password", password);
-            browser.fill("New password", "my own password");
-            browser.fill("Repeat", "my own password");
+            browser.fill("New password", "otter lamp quiet");
+            browser.fill("Repeat", "otter lamp quiet");
             browser.confirm("Save");
         }
-        assertThat(logIn("张三", "my own password").statusCode()).isEqualTo(201);
+        assertThat(logIn("张三", "otter lamp quiet").statusCode()).isEqualTo(201);
     }
 }

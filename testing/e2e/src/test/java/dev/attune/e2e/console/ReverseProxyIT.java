@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SDK, the CLI and the console work behind a real nginx with the manual's configuration and path prefix. */
-@Needs({"nginx", "node", Needs.BROWSER})
+@Needs({"nginx", "curl", "node", Needs.BROWSER})
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReverseProxyIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -57,11 +57,28 @@ final class ReverseProxyIT {
         String base = "http://127.0.0.1:" + port + "/attune";
         try (ServerCluster cluster = ServerCluster.prepare(1, directory);
                 RunningProcess nginx = startNginx(port, cluster.servers().get(0).endpoint())) {
+            cluster.servers().get(0).add("--trusted-proxies=127.0.0.1");
             cluster.start();
             await().atMost(TIMEOUT)
                     .until(() -> !nginx.isAlive()
                             || RestClient.of(base).tryGet("/readyz").isPresent());
             assertThat(nginx.isAlive()).as(nginx.lastLines()).isTrue();
+            ProcessLauncher.of(
+                            "curl",
+                            "-s",
+                            "--noproxy",
+                            "*",
+                            "--interface",
+                            "127.0.0.2",
+                            "-H",
+                            "X-Forwarded-For: 203.0.113.9",
+                            "--json",
+                            "{\"name\": \"ann\", \"password\": \"guess\"}",
+                            base + "/api/v1/login/password")
+                    .runOrFail();
+            // Neither the proxy's address, nor the one that the client claims.
+            assertThat(Files.readString(cluster.servers().get(0).log()))
+                    .contains("event=login-refused address=127.0.0.2");
             var cli = new CliProcess(directory, Map.of("ATTUNE_ENDPOINTS", base, "ATTUNE_TOKEN", cluster.token()));
             cli.runOrFail("put", FILE, "--text", "size=1");
             assertThat(cli.runOrFail("console")).contains(base + "/console/#code=");

@@ -52,6 +52,25 @@ final class PrometheusIT {
     }
 
     @Test
+    void routeInTheManual_keepsTheDefaultReceiver(@TempDir Path directory) throws Exception {
+        String example = Files.readString(Path.of("../../docs/use/prometheus.md"))
+                .replaceFirst("(?s).*```yaml\n(route:.*?)```.*", "$1");
+        Path config = Files.writeString(directory.resolve("alertmanager.yml"), example);
+
+        for (var each : Map.of("app=orders", "attune-orders,pager", "app=billing", "pager")
+                .entrySet())
+            ProcessLauncher.of(
+                            "amtool",
+                            "config",
+                            "routes",
+                            "test",
+                            "--config.file=" + config,
+                            "--verify.receivers=" + each.getValue(),
+                            each.getKey())
+                    .runOrFail();
+    }
+
+    @Test
     void queriesAndAlerts_guardRollouts_andTriggerPolicies(@TempDir Path directory) throws Exception {
         int port = Ports.free();
         ServerCluster cluster = ServerCluster.prepare(3, directory)

@@ -95,7 +95,9 @@ public final class LoginCommands {
                 ApiClient client, String user, PasswordPrompt prompt) throws IOException {
             var body = new PasswordLoginRequest(user, prompt.read("Password"));
             try {
-                return client.call(ApiRequest.json("POST", BASE.resolve("password"), body), LoginResponse.class);
+                // A large directory can take longer than the usual timeout; the server limits the wait.
+                return client.call(
+                        ApiRequest.json("POST", BASE.resolve("password"), body).stream(), LoginResponse.class);
             } catch (AttuneException e) {
                 // For a refusal by the server, the client's own message would ask for a token.
                 if (e.code() != ErrorCode.UNAUTHENTICATED || !(e.getCause() instanceof AttuneException)) throw e;

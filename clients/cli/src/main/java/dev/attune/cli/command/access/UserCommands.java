@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.access.AccessRequest;
 import dev.attune.api.access.PasswordChangeRequest;
 import dev.attune.api.access.PasswordResetRequest;
+import dev.attune.api.access.RevokedAccess;
+import dev.attune.api.access.TokenInfo;
 import dev.attune.api.access.UserInfo;
 import dev.attune.api.access.UserList;
 import dev.attune.api.access.UserPassword;
@@ -19,6 +21,7 @@ import dev.attune.cli.output.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -26,18 +29,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code user} commands, for people whose passwords Attune stores. */
+/** The {@code user} commands. */
 public final class UserCommands {
     private static final ApiPath BASE = ApiPath.of("users");
 
     private UserCommands() {}
 
     public static CommandLine create() {
-        return CommandGroup.create("user", "Manage the people who log in with a password.")
+        return CommandGroup.create("user", "Manage the people who log in.")
                 .addSubcommand("create", new Create())
                 .addSubcommand("list", new ListAll())
                 .addSubcommand("update", new Update())
                 .addSubcommand("delete", new Delete())
+                .addSubcommand("revoke", new Revoke())
                 .addSubcommand("reset-password", new ResetPassword())
                 .addSubcommand("change-password", new ChangePassword());
     }
@@ -108,16 +112,17 @@ public final class UserCommands {
         }
     }
 
-    @Command(name = "list", description = "List the local users and their permissions.")
+    @Command(name = "list", description = "List the local users, and who is logged in through LDAP or OpenID Connect.")
     static final class ListAll extends BaseCommand {
         @Override
         public Integer call() {
             context.answer(context.client().get(BASE, UserList.class), list -> {
-                Table table = Table.of("NAME", "ROLE", "LAST LOGIN", "GROUPS AND GRANTS");
+                Table table = Table.of("NAME", "ROLE", "SOURCE", "LAST LOGIN", "GROUPS AND GRANTS");
                 for (UserInfo user : list.users())
                     table.row(
                             user.name(),
                             user.role(),
+                            Objects.requireNonNullElse(user.source(), "local"),
                             user.lastLogin() == null ? "never" : TimeFormatter.show(user.lastLogin()),
                             describeGrants(user));
                 return context.show(table);
@@ -149,7 +154,9 @@ public final class UserCommands {
         }
     }
 
-    @Command(description = "Delete a user, and end the user's logins.")
+    @Command(
+            description =
+                    "Delete a local user, and end the user's logins. To end the person's tokens too, use user revoke.")
     static final class Delete extends BaseCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user's name.")
         String name = "";
@@ -159,6 +166,33 @@ public final class UserCommands {
             JsonNode done = context.client().call(ApiRequest.of("DELETE", BASE.resolve(name)));
             context.answer(done, () -> "deleted user " + name);
             return 0;
+        }
+    }
+
+    @Command(
+            description =
+                    "End all access of a person who leaves: the local user, and every login and token with this name.")
+    static final class Revoke extends BaseCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The person's name.")
+        String name = "";
+
+        @Override
+        public Integer call() {
+            ApiRequest request = ApiRequest.of("DELETE", BASE.resolve(name, "access"));
+            context.answer(context.client().call(request, RevokedAccess.class), this::describe);
+            return 0;
+        }
+
+        private String describe(RevokedAccess revoked) {
+            List<String> lines = new ArrayList<>();
+            if (revoked.localUser()) lines.add("deleted user " + name);
+            for (TokenInfo each : revoked.tokens())
+                lines.add("revoked " + (each.login() == null ? "token" : each.login() + " login") + " " + each.id()
+                        + " (" + each.role() + ")");
+            if (revoked.tokens().stream()
+                    .anyMatch(each -> each.login() != null && !each.login().equals("local")))
+                lines.add(name + " can log in again until the directory or provider refuses it.");
+            return String.join("\n", lines);
         }
     }
 }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show or set the compatibility level, which selects the cluster's defaults.",
             "An upgraded cluster keeps the defaults of its earlier version. Without LEVEL, shows what the higher levels"
-                    + " would change, and the files and tokens that they affect."
+                    + " would change, and the files and tokens that they affect. Raising the level rules out a downgrade."
         })
 final class LevelCommand extends BaseCommand {
     private static final ApiPath LEVEL = ApiPath.of("cluster", "level");
@@ -25,12 +25,16 @@ final class LevelCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        if (level == null)
+        if (level == null) {
             context.answer(context.client().get(LEVEL.resolve("preview"), LevelPreview.class), LevelCommand::describe);
-        else
-            context.answer(
-                    context.client().call(ApiRequest.json("PUT", LEVEL, new LevelRequest(level)), LevelInfo.class),
-                    now -> "The compatibility level is " + now.level() + ".");
+            return 0;
+        }
+        boolean raises =
+                level > context.client().get(LEVEL, LevelInfo.class).body().level();
+        context.answer(
+                context.client().call(ApiRequest.json("PUT", LEVEL, new LevelRequest(level)), LevelInfo.class),
+                now -> "The compatibility level is " + now.level() + "."
+                        + (raises ? " The nodes can no longer be downgraded." : ""));
         return 0;
     }
 
@@ -47,6 +51,7 @@ final class LevelCommand extends BaseCommand {
             int more = each.affectedCount() - each.affected().size();
             if (more > 0) text.append("    and " + more + " more\n");
         }
-        return text + "\nTo raise the level: attune cluster level " + preview.newest();
+        return text + "\nAfter you raise the level, the nodes cannot be downgraded, even if you lower it again."
+                + "\nTo raise the level: attune cluster level " + preview.newest();
     }
 }

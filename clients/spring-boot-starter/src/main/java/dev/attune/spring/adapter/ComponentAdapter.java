@@ -26,6 +26,14 @@ public interface ComponentAdapter {
     default void validate(PropertyChange change) {}
 
     /**
+     * Returns whether {@link #validate} is also called for dry runs. Nobody has approved their values, so return true only if it opens no
+     * connection and runs no command while {@link PropertyChange#isDryRun} is true.
+     */
+    default boolean validatesDryRuns() {
+        return false;
+    }
+
+    /**
      * Applies the new values to the component. Properties beans, {@code @Value} members and refresh-scoped beans are
      * already up to date. An exception fails the release: the starter runs the undo log, and a rollout rolls back.
      *

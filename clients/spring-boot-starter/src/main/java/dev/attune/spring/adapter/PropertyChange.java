@@ -18,6 +18,11 @@ public interface PropertyChange {
     /** Returns whether a key at or below {@code prefix} changes. */
     boolean hasChanged(String prefix);
 
+    /** Returns whether this is a dry run, whose values nobody has approved. See {@link ComponentAdapter#validatesDryRuns}. */
+    default boolean isDryRun() {
+        return false;
+    }
+
     /** Returns a binder for the new values of all property sources. */
     Binder binder();
 

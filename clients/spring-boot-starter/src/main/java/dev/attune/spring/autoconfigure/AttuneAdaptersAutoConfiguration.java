@@ -125,6 +125,7 @@ public final class AttuneAdaptersAutoConfiguration {
             name = {
                 "io.github.resilience4j.common.retry.configuration.CommonRetryConfigurationProperties",
                 "io.github.resilience4j.retry.Retry",
+                "io.github.resilience4j.timelimiter.TimeLimiter",
                 "io.github.resilience4j.bulkhead.Bulkhead",
                 "io.github.resilience4j.ratelimiter.RateLimiter",
                 "io.github.resilience4j.circuitbreaker.CircuitBreaker"

@@ -14,9 +14,11 @@ import org.springframework.core.env.Environment;
 final class AdapterChange implements PropertyChange {
     private final PropertyDiff diff;
     private final Environment environment;
+    private final boolean dryRun;
     private final Map<ConfigurationPropertyName, String> restartReasons = new LinkedHashMap<>();
 
-    AdapterChange(PropertyDiff diff, Environment environment) {
+    AdapterChange(PropertyDiff diff, Environment environment, boolean dryRun) {
+        this.dryRun = dryRun;
         this.diff = diff;
         this.environment = environment;
     }
@@ -29,6 +31,11 @@ final class AdapterChange implements PropertyChange {
     @Override
     public boolean hasChanged(String prefix) {
         return diff.hasChanged(PropertyDiff.nameOf(prefix));
+    }
+
+    @Override
+    public boolean isDryRun() {
+        return dryRun;
     }
 
     @Override

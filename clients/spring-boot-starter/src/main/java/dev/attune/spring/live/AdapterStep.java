@@ -23,7 +23,13 @@ final class AdapterStep implements ReleaseStep {
     @Override
     public void validate(PropertyDiff diff) {
         for (ComponentAdapter adapter : adapters.handling(diff.changedNames()))
-            adapter.validate(new AdapterChange(diff, environment));
+            adapter.validate(new AdapterChange(diff, environment, false));
+    }
+
+    @Override
+    public void validateDryRun(PropertyDiff diff) {
+        for (ComponentAdapter adapter : adapters.handling(diff.changedNames()))
+            if (adapter.validatesDryRuns()) adapter.validate(new AdapterChange(diff, environment, true));
     }
 
     @Override
@@ -40,7 +46,7 @@ final class AdapterStep implements ReleaseStep {
             Set<ConfigurationPropertyName> keys =
                     diff.changedNames().stream().filter(adapter::handles).collect(Collectors.toSet());
             String component = "adapter " + adapter.name();
-            AdapterChange change = new AdapterChange(diff, environment);
+            AdapterChange change = new AdapterChange(diff, environment, false);
             attempt.run(component, keys, () -> adapter.apply(change, attempt));
             for (ConfigurationPropertyName key : keys)
                 attempt.reportForAdapter(

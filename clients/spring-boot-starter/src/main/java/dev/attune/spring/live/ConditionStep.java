@@ -27,9 +27,11 @@ import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport.ConditionAndOutcomes;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
@@ -78,6 +80,20 @@ final class ConditionStep implements ReleaseStep {
         // A failure that the old values have too is not caused by this release.
         if (failure.isPresent() && diff.testOldValues(old -> !findFailure().equals(failure)))
             throw new IllegalArgumentException("the next start would fail: " + failure.get());
+    }
+
+    @Override
+    public void validateDryRun(PropertyDiff diff) {
+        validate(diff);
+    }
+
+    @Override
+    public boolean feedsExpression(PropertyDiff diff) {
+        List<String> expressions = sources.stream()
+                .flatMap(each -> MergedAnnotations.from(each.element()).stream(ConditionalOnExpression.class))
+                .map(each -> each.getString("value"))
+                .toList();
+        return !diff.findChangedTexts(expressions).isEmpty();
     }
 
     /** Conditions take effect at the next start. */

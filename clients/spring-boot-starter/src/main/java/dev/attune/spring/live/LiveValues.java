@@ -14,6 +14,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,6 +115,18 @@ public final class LiveValues implements BeanPostProcessor {
                 findChanged(diff).stream()
                         .filter(changed -> !turnedOff.test(changed.bean().name))
                         .forEach(LiveValues.this::resolve);
+            }
+
+            @Override
+            public void validateDryRun(PropertyDiff diff) {
+                validate(diff);
+            }
+
+            @Override
+            public boolean feedsExpression(PropertyDiff diff) {
+                return findChanged(diff).stream().anyMatch(changed -> diff.newValues()
+                        .resolveForComparison(changed.point().placeholders(), new HashSet<>())
+                        .contains("#{"));
             }
 
             @Override

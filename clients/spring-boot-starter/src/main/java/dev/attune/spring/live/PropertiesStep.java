@@ -84,6 +84,11 @@ final class PropertiesStep implements ReleaseStep {
         startupRules.check(diff, boundKeys);
     }
 
+    @Override
+    public void validateDryRun(PropertyDiff diff) {
+        validate(diff);
+    }
+
     private List<PropertiesBean> affected(PropertyDiff diff) {
         return registry.all().stream()
                 .filter(bean -> diff.hasChanged(bean.prefix()))

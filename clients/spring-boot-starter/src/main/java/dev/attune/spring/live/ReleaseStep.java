@@ -7,8 +7,16 @@ import dev.attune.spring.source.PropertyDiff;
  * implement {@link dev.attune.spring.adapter.ComponentAdapter}.
  */
 public interface ReleaseStep {
-    /** Checks the new values without side effects. An exception rejects the release. */
+    /** Checks the new values without modifying the application. An exception rejects the release. */
     default void validate(PropertyDiff diff) {}
+
+    /** Runs the part of {@link #validate} that only binds and validates, because nobody has approved the values. */
+    default void validateDryRun(PropertyDiff diff) {}
+
+    /** Returns whether validation would pass a changed value to an expression, which could run any code. */
+    default boolean feedsExpression(PropertyDiff diff) {
+        return false;
+    }
 
     /** Applies the new values. An exception fails the release, and the attempt is undone. */
     void apply(ReleaseAttempt attempt);

@@ -2,6 +2,7 @@ package dev.attune.spring.live;
 
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
+import dev.attune.client.config.ConfigGuard;
 import dev.attune.client.config.ConfigParticipant;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.model.config.KeyForecast;
@@ -193,14 +194,39 @@ public final class ReleaseSwitch
         @Override
         public Optional<String> prepare(ConfigChange change) {
             synchronized (lock) {
-                return validate(change);
+                return validate(change, false);
             }
         }
 
-        private Optional<String> validate(ConfigChange change) {
+        /** Abstains if the values could read a secret of this process through a placeholder, or run code as an expression. */
+        @Override
+        public Optional<ConfigGuard> findDryRunGuard(ConfigChange change) {
+            synchronized (lock) {
+                ConfigChange effective = new ConfigChange(applied, change.after());
+                if (connection.addsPlaceholder(application, effective)) return Optional.empty();
+                PropertyDiff diff = new PropertyDiff(connection, environment, application, effective);
+                if (connection.inspect(
+                        application, change.after(), () -> steps.stream().anyMatch(step -> step.feedsExpression(diff))))
+                    return Optional.empty();
+            }
+            return Optional.of(proposed -> {
+                synchronized (lock) {
+                    return validate(proposed, true);
+                }
+            });
+        }
+
+        private Optional<String> validate(ConfigChange change, boolean dryRun) {
             try {
+                Optional<String> unreadable =
+                        connection.findUnreadable(application, new ConfigChange(applied, change.after()));
+                if (unreadable.isPresent()) return unreadable;
                 PropertyDiff diff = diff(applied, change.after());
                 return connection.inspect(application, change.after(), () -> {
+                    if (dryRun) {
+                        steps.forEach(step -> InternalErrors.runCheck(() -> step.validateDryRun(diff)));
+                        return Optional.empty();
+                    }
                     steps.forEach(step -> InternalErrors.runCheck(() -> step.validate(diff)));
                     InternalErrors.runCheck(() -> {
                         if (!conditions.restoresBeans(diff)) return;

@@ -68,7 +68,8 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
                     properties,
                     binder.bindOrCreate("attune.signals", AttuneSignalProperties.class),
                     binder.bindOrCreate("attune.restart", AttuneRestartProperties.class),
-                    version);
+                    version,
+                    binder.bind("attune.observer", Boolean.class).orElse(false));
         }
         open.name(binder.bind("spring.application.name", String.class).orElse(""));
         return open;

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -43,6 +44,7 @@ public final class AttuneConnection implements AutoCloseable {
     private final AttuneSignalProperties signalProperties;
     private final AttuneRestartProperties restartProperties;
     private final String version;
+    private final boolean observer;
     private final Map<String, Subscription> subscriptions = new ConcurrentSkipListMap<>();
     // The state that the present thread tries out, if it does. Of this connection alone, so it is not static.
     @SuppressWarnings("ThreadLocalUsage")
@@ -73,12 +75,15 @@ public final class AttuneConnection implements AutoCloseable {
      * Creates the connection without opening it.
      *
      * @param version the version of the application's code, which distinguishes instances; empty if unknown
+     * @param observer whether this process only follows the configuration, without a vote
      */
     AttuneConnection(
             AttuneProperties properties,
             AttuneSignalProperties signalProperties,
             AttuneRestartProperties restartProperties,
-            String version) {
+            String version,
+            boolean observer) {
+        this.observer = observer;
         this.restartProperties = restartProperties;
         this.signalProperties = signalProperties;
         this.version = version;
@@ -199,7 +204,8 @@ public final class AttuneConnection implements AutoCloseable {
         List<String> files = selectedFiles(name);
         if (open == null || !open.files().equals(files)) {
             if (open != null) open.config().close();
-            Config config = client().config(identify(name), files.toArray(new String[0]));
+            String[] names = files.toArray(new String[0]);
+            Config config = observer ? client().observe(identify(name), names) : client().config(identify(name), names);
             open = new Subscription(config, config.hold(), files);
             if (released) open.hold().close();
             subscriptions.put(name, open);
@@ -208,8 +214,7 @@ public final class AttuneConnection implements AutoCloseable {
     }
 
     private InstanceSpec identify(String name) {
-        if (!restartProperties.enabled())
-            return InstanceIdentity.of(properties, name, version, InstanceIdentity::defaultId);
+        if (!isRestartable()) return InstanceIdentity.of(properties, name, version, InstanceIdentity::defaultId);
         return InstanceIdentity.of(properties, name, version, this::reserveId).restartable();
     }
 
@@ -219,6 +224,14 @@ public final class AttuneConnection implements AutoCloseable {
             stableId = HostIdentity.reserve(
                     Path.of(System.getProperty("java.io.tmpdir")), properties.environment() + "/" + application);
         return stableId.id();
+    }
+
+    boolean isObserver() {
+        return observer;
+    }
+
+    boolean isRestartable() {
+        return restartProperties.enabled() && !observer;
     }
 
     AttuneRestartProperties restartProperties() {
@@ -277,10 +290,10 @@ public final class AttuneConnection implements AutoCloseable {
 
     /**
      * Returns the metrics reporter of this process. It reports under the application's own name, or under the first
-     * imported application if all imports are from other applications. There is none before the first import.
+     * imported application if all imports are from other applications. There is none before the first import, or for an observer.
      */
     public Optional<Signals> signals() {
-        return findOwnConfig().map(Config::signals);
+        return observer ? Optional.empty() : findOwnConfig().map(Config::signals);
     }
 
     /** Returns the subscription that stands for this process. */
@@ -297,6 +310,23 @@ public final class AttuneConnection implements AutoCloseable {
         if (now != null && now.application().equals(name)) return now.state();
         ConfigSnapshot applied = active.get(name);
         return applied != null ? applied : config.snapshot();
+    }
+
+    /** Returns why Spring Boot cannot read a release that a change brings to the imported files of an application. */
+    public Optional<String> findUnreadable(String name, ConfigChange change) {
+        return listImports(name)
+                .flatMap(each -> each.findUnreadable(change).stream())
+                .findFirst();
+    }
+
+    /** Returns whether a change adds a placeholder to any imported document of an application, active or not. */
+    public boolean addsPlaceholder(String name, ConfigChange change) {
+        return listImports(name).anyMatch(each -> each.addsPlaceholder(change));
+    }
+
+    private Stream<ImportedFiles> listImports(String name) {
+        return imports.values().stream()
+                .filter(each -> each.selection().application().equals(name));
     }
 
     /** Runs a reader of the environment while only the calling thread sees {@code state}. */

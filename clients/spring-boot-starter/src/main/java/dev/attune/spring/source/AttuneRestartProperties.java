@@ -10,6 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled Whether rollouts may stop this process. Enable it only if a supervisor, such as Kubernetes or systemd, starts the
  *     process again.
  * @param drain Time between refusing traffic and shutting down, in which load balancers notice the failing readiness probe.
+ *     With a Spring Cloud service registry the default is 40 seconds, or 95 with Eureka.
  * @param minUptime How long the application must stay up after it is ready until its restart counts as successful.
  */
 @ConfigurationProperties("attune.restart")

@@ -12,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.PropertySourceLoader;
@@ -25,10 +25,9 @@ import org.springframework.core.io.ByteArrayResource;
 
 /**
  * Reads a file as Spring Boot would from the class path, by Spring Boot's own loaders. Formats that they do not know
- * are read from the keys, as the centre tells them. Has no state.
+ * are read from the keys, as the server sends them. Stateless.
  */
 final class DocumentReader {
-    private static final Log LOG = LogFactory.getLog(DocumentReader.class);
 
     private static final String IMPORT = "attune.import";
 
@@ -45,10 +44,17 @@ final class DocumentReader {
         if (content.layers().isEmpty()) return asResolved(content);
         List<PropertyDocument> all = new ArrayList<>();
         for (FileLayer layer : content.layers()) {
-            List<Map<String, Object>> documents = documents(layer);
+            List<Map<String, Object>> documents;
+            String problem = "";
+            try {
+                documents = documents(layer);
+            } catch (IOException | RuntimeException e) {
+                documents = List.of(readKeys(layer));
+                problem = describe(e);
+            }
             for (int i = documents.size() - 1; i >= 0; i--)
                 all.add(new PropertyDocument(
-                        content, layer.file(), layer.release(), hideMasks(content, documents.get(i))));
+                        content, layer.file(), layer.release(), hideMasks(content, documents.get(i)), problem));
         }
         return all;
     }
@@ -58,7 +64,7 @@ final class DocumentReader {
         if (content.keys() == null || content.keys().isEmpty()) return List.of();
         Coordinate file = new Coordinate(environment, application, content.cluster(), content.file());
         return List.of(new PropertyDocument(
-                content, file, content.release(), hideMasks(content, new LinkedHashMap<>(content.keys()))));
+                content, file, content.release(), hideMasks(content, new LinkedHashMap<>(content.keys())), ""));
     }
 
     /** Replaces each value that holds a masked secret, so that the application cannot take the mask for the value. */
@@ -70,22 +76,27 @@ final class DocumentReader {
         return values;
     }
 
-    private static List<Map<String, Object>> documents(FileLayer layer) {
-        try {
-            List<PropertySource<?>> read = load(layer);
-            if (read != null)
-                return read.stream().map(each -> values(each, layer)).toList();
-        } catch (IOException | RuntimeException e) {
-            LOG.warn(
-                    layer.file() + " release " + layer.release()
-                            + " cannot be read by Spring Boot; the application gets its keys as the server read them",
-                    e);
-        }
-        Map<String, String> keys = layer.keys();
-        if (keys == null) return List.of();
-        Map<String, Object> values = new LinkedHashMap<>();
-        keys.forEach((name, value) -> values.put(name, meaning(value, layer)));
+    private static List<Map<String, Object>> documents(FileLayer layer) throws IOException {
+        List<PropertySource<?>> read = load(layer);
+        if (read != null) return read.stream().map(each -> values(each, layer)).toList();
+        Map<String, Object> values = readKeys(layer);
         return values.isEmpty() ? List.of() : List.of(values);
+    }
+
+    private static Map<String, Object> readKeys(FileLayer layer) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        Map<String, String> keys = layer.keys();
+        if (keys != null) keys.forEach((name, value) -> values.put(name, meaning(value, layer)));
+        return values;
+    }
+
+    /** Returns the parser's message in one line, without the indented excerpts of the file. */
+    private static String describe(Exception failure) {
+        return Objects.toString(failure.getMessage(), failure.toString())
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("    "))
+                .map(line -> line.strip().replaceFirst("^in '.*', (line .*):$", "at $1"))
+                .collect(Collectors.joining(" "));
     }
 
     private static @Nullable List<PropertySource<?>> load(FileLayer layer) throws IOException {

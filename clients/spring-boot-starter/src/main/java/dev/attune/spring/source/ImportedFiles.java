@@ -3,6 +3,8 @@ package dev.attune.spring.source;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.client.config.KeptKeys;
+import dev.attune.model.config.FileContent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,7 +12,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MutablePropertySources;
@@ -24,6 +29,8 @@ import org.springframework.core.env.PropertySource;
  * later. Safe to share between threads.
  */
 final class ImportedFiles {
+    private static final Log LOG = LogFactory.getLog(ImportedFiles.class);
+
     private final AttuneConnection connection;
     private final ImportSelection selection;
     private final Map<String, AttunePropertySource> sources = new HashMap<>();
@@ -61,10 +68,16 @@ final class ImportedFiles {
 
     /** Makes the property sources for the state in force, the weakest first, as Spring Boot takes them. */
     synchronized List<PropertySource<?>> begin() {
-        int documents = connection.isReading() ? view().documents().size() : 0;
+        List<PropertyDocument> documents = connection.isReading() ? view().documents() : List.of();
+        // Running instances reject such a release. A stored one must not stop an application that has always started
+        // with it.
+        for (PropertyDocument each : documents)
+            each.findProblem()
+                    .ifPresent(problem -> LOG.error(problem
+                            + ". The application starts with the keys as the server reads them, which may be wrong."));
         List<String> names = new ArrayList<>();
         List<PropertySource<?>> all = new ArrayList<>();
-        for (int i = 0; i <= documents; i++) {
+        for (int i = 0; i <= documents.size(); i++) {
             AttunePropertySource next = newSource();
             names.add(next.getName());
             all.add(next);
@@ -132,13 +145,53 @@ final class ImportedFiles {
     }
 
     private List<PropertyDocument> documents(ConfigSnapshot state, Layout now) {
+        Activation activation = now.activation();
+        return listAll(state).stream()
+                .filter(each -> activation == null || activation.counts(each))
+                .toList();
+    }
+
+    /** Returns the documents for all profiles. A rejected key comes from the release that has its last accepted value. */
+    private List<PropertyDocument> listAll(ConfigSnapshot state) {
         List<PropertyDocument> all = new ArrayList<>();
-        for (String file : selection.of(state.files().keySet()))
-            for (PropertyDocument each : connection.documents(
-                    selection.application(),
-                    Objects.requireNonNull(state.files().get(file))))
-                if (now.activation() == null || now.activation().counts(each)) all.add(each);
-        return List.copyOf(all);
+        for (String file : selection.of(state.files().keySet())) {
+            List<KeptKeys> kept = state.keptKeys(file);
+            for (KeptKeys keys : kept) read(keys.source()).forEach(each -> all.add(each.retain(keys::covers)));
+            for (PropertyDocument each : read(state.files().get(file)))
+                all.add(kept.isEmpty() ? each : each.retain(key -> kept.stream().noneMatch(keys -> keys.covers(key))));
+        }
+        return all;
+    }
+
+    private List<PropertyDocument> read(@Nullable FileContent file) {
+        return file == null ? List.of() : connection.documents(selection.application(), file);
+    }
+
+    /** Returns why Spring Boot cannot read a release that the change brings. */
+    Optional<String> findUnreadable(ConfigChange change) {
+        List<String> known = listProblems(change.before());
+        return listProblems(change.after()).stream()
+                .filter(each -> !known.contains(each))
+                .findFirst();
+    }
+
+    private List<String> listProblems(ConfigSnapshot state) {
+        return listAll(state).stream()
+                .flatMap(each -> each.findProblem().stream())
+                .toList();
+    }
+
+    boolean addsPlaceholder(ConfigChange change) {
+        return !listPlaceholders(change.before()).containsAll(listPlaceholders(change.after()));
+    }
+
+    private Set<Map.Entry<String, String>> listPlaceholders(ConfigSnapshot state) {
+        Set<Map.Entry<String, String>> found = new HashSet<>();
+        for (PropertyDocument each : listAll(state))
+            each.values().forEach((name, value) -> {
+                if (value.toString().contains("${")) found.add(Map.entry(name, value.toString()));
+            });
+        return found;
     }
 
     Config config() {

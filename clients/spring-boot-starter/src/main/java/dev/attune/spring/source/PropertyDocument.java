@@ -2,7 +2,10 @@ package dev.attune.spring.source;
 
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginTrackedValue;
@@ -15,19 +18,36 @@ final class PropertyDocument {
     private final long release;
     private final Map<String, Object> values;
     private final String[] names;
+    private final String problem;
 
     /**
      * @param content the file that the instance gets
-     * @param file where the document lies: that file, or one that it imports
+     * @param file the file that has the document: that file, or one that it imports
      * @param release the number of its release
-     * @param values by name, with the place of each where it is known
+     * @param values by name, with their positions if these are known
+     * @param problem why Spring Boot cannot read the file, so that the values are the server's; empty if it can
      */
-    PropertyDocument(FileContent content, Coordinate file, long release, Map<String, Object> values) {
+    PropertyDocument(FileContent content, Coordinate file, long release, Map<String, Object> values, String problem) {
+        this.problem = problem;
         this.content = content;
         this.file = file;
         this.release = release;
         this.values = values;
         this.names = values.keySet().toArray(new String[0]);
+    }
+
+    /** Returns this document with only some of its keys. It keeps the condition on which it is active. */
+    PropertyDocument retain(Predicate<String> keys) {
+        Map<String, Object> retained = new LinkedHashMap<>(values);
+        retained.keySet().removeIf(name -> !keys.test(name) && !name.startsWith("spring.config.activate."));
+        return new PropertyDocument(content, file, release, retained, problem);
+    }
+
+    /** Returns why Spring Boot cannot read this release of the file, if it cannot. */
+    Optional<String> findProblem() {
+        return problem.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Spring Boot cannot read " + file.file() + " release " + release + ": " + problem);
     }
 
     FileContent content() {

@@ -1,5 +1,8 @@
 package dev.attune.spring.source;
 
+import dev.attune.spring.restart.HealthCheck;
+import dev.attune.spring.restart.ProbeLog;
+import dev.attune.spring.restart.ServiceRegistrations;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +17,7 @@ import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
@@ -27,6 +31,7 @@ final class RestartListener implements ApplicationListener<SpringApplicationEven
     private static final int EXIT_CODE = 75;
 
     private final AtomicBoolean stopping = new AtomicBoolean();
+    private final ProbeLog probes = new ProbeLog(System::nanoTime);
     // A start can fail before there is a context.
     private @Nullable ConfigurableEnvironment environment;
 
@@ -47,43 +52,53 @@ final class RestartListener implements ApplicationListener<SpringApplicationEven
         AttuneConnection connection = known == null ? null : AttuneConnection.of(known);
         if (known == null || connection == null || connection.isClosed()) return;
 
-        if (event instanceof ApplicationPreparedEvent) prepare(connection, known);
+        if (event instanceof ApplicationPreparedEvent prepared) prepare(connection, prepared.getApplicationContext());
         if (event instanceof ApplicationStartedEvent) connection.setStarting(false);
         if (event instanceof ApplicationReadyEvent ready) enableRestarts(connection, ready.getApplicationContext());
         if (event instanceof ApplicationFailedEvent failed) report(connection, failed.getException());
     }
 
-    private static void prepare(AttuneConnection connection, ConfigurableEnvironment environment) {
+    private void prepare(AttuneConnection connection, ConfigurableApplicationContext context) {
         connection.setStarting(true);
-        if (!connection.restartProperties().enabled()) return;
+        if (!connection.isRestartable()) return;
+        context.getBeanFactory().addBeanPostProcessor(probes);
         // Before version 3.4, Spring Boot drops the requests in progress by default.
-        environment
+        context.getEnvironment()
                 .getPropertySources()
                 .addLast(new MapPropertySource("attuneRestartDefaults", Map.of("server.shutdown", "graceful")));
     }
 
     private static void report(AttuneConnection connection, Throwable failure) {
-        connection.findOwnConfig().ifPresent(config -> config.reportStartFailure(failure));
+        if (!connection.isObserver())
+            connection.findOwnConfig().ifPresent(config -> config.reportStartFailure(failure));
         connection.close();
     }
 
     private void enableRestarts(AttuneConnection connection, ConfigurableApplicationContext context) {
         AttuneRestartProperties settings = connection.restartProperties();
         // Spring Cloud's bootstrap context is ready long before the application.
-        if (!settings.enabled() || context.getBeanNamesForType(AttuneConnection.class, false, false).length == 0)
-            return;
+        if (!connection.isRestartable()
+                || context.getBeanNamesForType(AttuneConnection.class, false, false).length == 0) return;
+        HealthCheck check = new HealthCheck(context, probes);
         for (String application : connection.applications())
-            connection.config(application).onRestart(settings.minUptime(), () -> stop(context, settings.drain()));
+            connection
+                    .config(application)
+                    .onRestart(settings.minUptime(), () -> stop(context, settings.drain()), check);
     }
 
     @SuppressWarnings("SystemExitOutsideMain")
     private void stop(ConfigurableApplicationContext context, Duration drain) {
         if (stopping.getAndSet(true)) return;
-        LOG.info(
-                "Restarting: refusing traffic, and exiting with code " + EXIT_CODE + " in " + drain.toSeconds() + " s");
         try {
             AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
-            Thread.sleep(drain.toMillis());
+            Duration registryDelay = ServiceRegistrations.deregister(context);
+            boolean configured = Binder.get(context.getEnvironment())
+                    .bind("attune.restart.drain", Duration.class)
+                    .isBound();
+            Duration wait = configured || registryDelay.isZero() ? drain : registryDelay;
+            LOG.info("Restarting: refusing traffic, and exiting with code " + EXIT_CODE + " in " + wait.toSeconds()
+                    + " s");
+            Thread.sleep(wait.toMillis());
             context.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -21,13 +21,19 @@ import org.springframework.context.annotation.Configuration;
 class DruidAdapterTest {
     private static final String PASSWORD = "db.main.password=second";
 
+    /** Has a prefix of its own, like the pool class of Druid's starter. */
+    @ConfigurationProperties("spring.datasource.druid")
+    static class StarterPool extends DruidDataSource {
+        private static final long serialVersionUID = 1;
+    }
+
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Application {
         @Bean
         @ConfigurationProperties("db.main")
         DruidDataSource pool(@Value("${db.maxActive}") int maxActive) {
-            DruidDataSource pool = new DruidDataSource();
+            DruidDataSource pool = new StarterPool();
             pool.setMaxActive(maxActive);
             return pool;
         }

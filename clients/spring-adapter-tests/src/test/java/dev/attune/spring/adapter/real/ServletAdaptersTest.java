@@ -17,9 +17,11 @@ import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterRegistry;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryRegistry;
+import io.github.resilience4j.timelimiter.TimeLimiterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -378,6 +380,31 @@ class ServletAdaptersTest {
         app.tryRelease("resilience4j.bulkhead.instances.pay.max-concurrent-calls=1");
         assertThat(app.awaitStatus("resilience4j.bulkhead.instances.pay.max-concurrent-calls", RESTART_REQUIRED))
                 .contains("bulkheadHolder");
+    }
+
+    @Test
+    void timeLimiter_usesTheNewTimeout() {
+        TimeLimiterRegistry registry = app.bean(TimeLimiterRegistry.class);
+        registry.timeLimiter("shared");
+
+        app.releaseLive(
+                "resilience4j.timelimiter.configs.default.timeout-duration=7s",
+                "resilience4j.timelimiter.instances.pay.timeout-duration=9s");
+
+        assertThat(registry.timeLimiter("shared").getTimeLimiterConfig().getTimeoutDuration())
+                .hasSeconds(7);
+        assertThat(registry.timeLimiter("pay").getTimeLimiterConfig().getTimeoutDuration())
+                .hasSeconds(9);
+    }
+
+    @Test
+    void databaseThatNeverResponds_rejectsTheRelease() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(app.tryRelease(
+                                    "spring.datasource.url=jdbc:h2:tcp://127.0.0.1:" + silent.getLocalPort() + "/shop")
+                            .orElseThrow())
+                    .contains("cannot log in as shop", "did not respond within 5 s");
+        }
     }
 
     @Test

@@ -64,6 +64,11 @@ public final class CaffeineAdapter implements ComponentAdapter {
     }
 
     @Override
+    public boolean validatesDryRuns() {
+        return true;
+    }
+
+    @Override
     public void validate(PropertyChange change) {
         String spec = bindSpec(change.binder());
         try {

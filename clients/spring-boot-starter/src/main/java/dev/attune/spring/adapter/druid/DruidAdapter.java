@@ -58,6 +58,11 @@ public final class DruidAdapter implements ComponentAdapter, BeanPostProcessor, 
     }
 
     @Override
+    public boolean validatesDryRuns() {
+        return true;
+    }
+
+    @Override
     public void validate(PropertyChange change) {
         pools.values().forEach(pool -> pool.validate(change));
     }

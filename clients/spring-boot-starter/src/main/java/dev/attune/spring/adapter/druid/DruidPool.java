@@ -4,6 +4,7 @@ import com.alibaba.druid.pool.DruidDataSource;
 import dev.attune.spring.adapter.PropertyChange;
 import dev.attune.spring.adapter.UndoLog;
 import dev.attune.spring.adapter.support.AdapterMetrics;
+import dev.attune.spring.adapter.support.DatabaseCheck;
 import dev.attune.spring.adapter.support.NumericSetting;
 import dev.attune.spring.adapter.support.SettingGroup;
 import java.sql.Driver;
@@ -119,7 +120,7 @@ final class DruidPool {
                 throw new IllegalArgumentException(
                         initialSizeKey + ": " + initial + " (expected: <= " + maxActiveKey + ", which is " + max + ")");
         }
-        if (loginKeys().anyMatch(change::hasChanged)) tryLogin(binder);
+        if (!change.isDryRun() && loginKeys().anyMatch(change::hasChanged)) tryLogin(binder);
     }
 
     void apply(PropertyChange change, UndoLog undo) {
@@ -151,7 +152,7 @@ final class DruidPool {
         try {
             Driver known = pool.getDriver();
             Driver driver = known != null && known.acceptsURL(url) ? known : DriverManager.getDriver(url);
-            driver.connect(url, login).close();
+            DatabaseCheck.runWithTimeout(() -> driver.connect(url, login).close());
         } catch (SQLException e) {
             throw new IllegalArgumentException(prefix + ": cannot log in as "
                     + login.getProperty("user", "the default user") + " with the new settings: " + e.getMessage());

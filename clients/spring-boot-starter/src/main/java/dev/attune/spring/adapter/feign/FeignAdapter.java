@@ -90,6 +90,11 @@ public final class FeignAdapter implements ComponentAdapter {
     }
 
     @Override
+    public boolean validatesDryRuns() {
+        return true;
+    }
+
+    @Override
     public void validate(PropertyChange change) {
         Set<String> written = findWrittenEntries(change.binder());
         keys(entry -> !written.contains(entry)).forEach(key -> {

@@ -6,8 +6,10 @@ import dev.attune.spring.source.PropertyDiff;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -39,15 +41,18 @@ public final class ConnectionSetupStep implements ReleaseStep {
     private static void check(ManagedPool pool, ConfigurationPropertyName key, boolean isSchema, Binder values) {
         String value = values.bind(key, Bindable.of(String.class)).orElseGet(() -> "");
         if (value.isBlank()) return;
-        boolean connected = false;
-        try (Connection connection = pool.credentials().connectToSameDatabase(values)) {
-            if (connection == null) return;
-            connected = true;
-            if (isSchema) connection.setSchema(value);
-            else parse(connection, value);
+        AtomicBoolean connected = new AtomicBoolean();
+        try {
+            pool.credentials().checkOnSameDatabase(values, connection -> {
+                connected.set(true);
+                if (isSchema) connection.setSchema(value);
+                else parse(connection, value);
+            });
+        } catch (SQLTimeoutException e) {
+            throw new IllegalArgumentException(key + ": " + e.getMessage());
         } catch (SQLException e) {
             // Any other failure says nothing about the value.
-            if (connected && (isSchema || SYNTAX_ERRORS.contains(String.valueOf(e.getSQLState()))))
+            if (connected.get() && (isSchema || SYNTAX_ERRORS.contains(String.valueOf(e.getSQLState()))))
                 throw new IllegalArgumentException(key + ": the database refuses this value: "
                         + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }

@@ -30,6 +30,11 @@ public final class HikariAdapter implements ComponentAdapter {
     }
 
     @Override
+    public boolean validatesDryRuns() {
+        return true;
+    }
+
+    @Override
     public void validate(PropertyChange change) {
         registry.pools().forEach(pool -> pool.validate(change));
     }

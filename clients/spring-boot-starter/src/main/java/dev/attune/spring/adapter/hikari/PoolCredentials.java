@@ -6,6 +6,7 @@ import com.zaxxer.hikari.pool.HikariPool;
 import com.zaxxer.hikari.util.DriverDataSource;
 import dev.attune.spring.adapter.PropertyChange;
 import dev.attune.spring.adapter.UndoLog;
+import dev.attune.spring.adapter.support.DatabaseCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -71,7 +72,8 @@ final class PoolCredentials {
     void validate(PropertyChange change) {
         if (Stream.concat(keys(), urlKeys()).noneMatch(change::hasChanged)) return;
         Binder binder = change.binder();
-        tryLogin(hasSameDatabase(binder) ? findDatabase() : findNextDatabase(change), binder);
+        DataSource database = hasSameDatabase(binder) ? findDatabase() : findNextDatabase(change);
+        if (!change.isDryRun()) tryLogin(database, binder);
     }
 
     /** Returns whether the pool got other credentials. */
@@ -124,19 +126,34 @@ final class PoolCredentials {
                 .orElse(prefixes.size() == 1 ? fromCode : null);
     }
 
-    /** Opens a connection outside the pool. Returns null if the pool has not started or the next start uses another database. */
-    @Nullable Connection connectToSameDatabase(Binder binder) throws SQLException {
+    /** A check on an open connection. */
+    @FunctionalInterface
+    interface ConnectionCheck {
+        void run(Connection connection) throws SQLException;
+    }
+
+    /** Runs a check on a connection outside the pool, unless the pool has not started or the next start uses another database. */
+    void checkOnSameDatabase(Binder binder, ConnectionCheck check) throws SQLException {
         DataSource database = pool.isRunning() && hasSameDatabase(binder) ? findDatabase() : null;
-        return database == null ? null : database.getConnection(bindUsername(binder), bindPassword(binder));
+        if (database == null) return;
+        String username = bindUsername(binder);
+        String password = bindPassword(binder);
+        DatabaseCheck.runWithTimeout(() -> {
+            try (Connection connection = database.getConnection(username, password)) {
+                check.run(connection);
+            }
+        });
     }
 
     /** Opens and closes one connection outside the pool. */
     private void tryLogin(@Nullable DataSource database, Binder binder) {
         String username = bindUsername(binder);
 
+        String password = bindPassword(binder);
         if (database == null) return;
         try {
-            database.getConnection(username, bindPassword(binder)).close();
+            DatabaseCheck.runWithTimeout(
+                    () -> database.getConnection(username, password).close());
         } catch (SQLException e) {
             throw new IllegalArgumentException(prefixes.get(prefixes.size() - 1) + ": cannot log in as "
                     + Objects.toString(username, "the default user") + " with the new settings: " + e.getMessage());

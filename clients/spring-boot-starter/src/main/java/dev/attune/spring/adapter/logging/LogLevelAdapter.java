@@ -48,6 +48,11 @@ public final class LogLevelAdapter implements ComponentAdapter {
     }
 
     @Override
+    public boolean validatesDryRuns() {
+        return true;
+    }
+
+    @Override
     public void validate(PropertyChange change) {
         bindLevels(change.binder());
     }

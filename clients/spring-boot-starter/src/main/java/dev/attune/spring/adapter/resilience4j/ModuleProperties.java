@@ -32,7 +32,7 @@ final class ModuleProperties {
     /** Builds the configuration of an entry. */
     Object createConfig(String name, Object entry) {
         String method = "create" + module + "Config";
-        return module.equals("CircuitBreaker")
+        return module.equals("CircuitBreaker") || module.equals("TimeLimiter")
                 ? LibraryCalls.get(properties, method, name, entry, customizer)
                 : LibraryCalls.get(properties, method, entry, customizer, name);
     }

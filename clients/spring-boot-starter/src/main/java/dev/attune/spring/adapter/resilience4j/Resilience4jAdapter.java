@@ -8,6 +8,7 @@ import io.github.resilience4j.common.bulkhead.configuration.CommonBulkheadConfig
 import io.github.resilience4j.common.circuitbreaker.configuration.CommonCircuitBreakerConfigurationProperties;
 import io.github.resilience4j.common.ratelimiter.configuration.CommonRateLimiterConfigurationProperties;
 import io.github.resilience4j.common.retry.configuration.CommonRetryConfigurationProperties;
+import io.github.resilience4j.common.timelimiter.configuration.CommonTimeLimiterConfigurationProperties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
-/** Reconfigures the rate limiters, circuit breakers, bulkheads and retries of Resilience4j 2. */
+/** Reconfigures the rate limiters, circuit breakers, bulkheads, retries and time limiters of Resilience4j 2. */
 public final class Resilience4jAdapter implements ComponentAdapter {
     private final List<ManagedRegistry<?, ?>> registries = new ArrayList<>();
 
@@ -28,6 +29,8 @@ public final class Resilience4jAdapter implements ComponentAdapter {
         ManagedRegistry.find(new BulkheadModule(), factory, CommonBulkheadConfigurationProperties.class)
                 .ifPresent(registries::add);
         ManagedRegistry.find(new RetryModule(), factory, CommonRetryConfigurationProperties.class)
+                .ifPresent(registries::add);
+        ManagedRegistry.find(new TimeLimiterModule(), factory, CommonTimeLimiterConfigurationProperties.class)
                 .ifPresent(registries::add);
     }
 

@@ -6,8 +6,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.MethodInvoker;
 import org.springframework.util.ReflectionUtils;
@@ -49,9 +51,15 @@ public final class LibraryCalls {
         return names.length == 1 ? Optional.of(names[0]) : Optional.empty();
     }
 
-    /** Returns the {@code @ConfigurationProperties} prefix of a bean, or nothing. */
+    /** Returns the {@code @ConfigurationProperties} prefix of a bean, or nothing. As in Spring Boot, its {@code @Bean} method comes before its class. */
     public static Optional<String> findPrefix(ConfigurableListableBeanFactory factory, String bean) {
-        return Optional.ofNullable(factory.findAnnotationOnBean(bean, ConfigurationProperties.class))
+        Method method = factory.containsBeanDefinition(bean)
+                        && factory.getMergedBeanDefinition(bean) instanceof RootBeanDefinition root
+                ? root.getResolvedFactoryMethod()
+                : null;
+        return Optional.ofNullable(method)
+                .map(each -> AnnotatedElementUtils.findMergedAnnotation(each, ConfigurationProperties.class))
+                .or(() -> Optional.ofNullable(factory.findAnnotationOnBean(bean, ConfigurationProperties.class)))
                 .map(ConfigurationProperties::prefix);
     }
 

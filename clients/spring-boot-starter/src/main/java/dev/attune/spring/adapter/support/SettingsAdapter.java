@@ -17,6 +17,11 @@ public abstract class SettingsAdapter implements ComponentAdapter {
     }
 
     @Override
+    public boolean validatesDryRuns() {
+        return true;
+    }
+
+    @Override
     public final void validate(PropertyChange change) {
         findSettings().validate(change);
     }

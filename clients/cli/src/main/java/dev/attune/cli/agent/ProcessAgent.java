@@ -231,6 +231,7 @@ public final class ProcessAgent implements ConfigParticipant {
         Process earlier = start(previous);
         watch(earlier, previous);
         Activation back = settings.verifier.awaitReady(earlier, previous, before);
+        lastRestart = back.isFailure() ? new Activation(KeyStatus.Effect.UNKNOWN, back.detail()) : back;
         return Optional.of(result.detail()
                 + (back.isFailure()
                         ? "; with the earlier values, " + back.detail()

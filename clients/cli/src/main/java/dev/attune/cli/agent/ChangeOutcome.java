@@ -27,7 +27,7 @@ final class ChangeOutcome {
     void failed(ConfigChange change, String reason) {
         Set<String> names = findNames(change);
         pending.addAll(names);
-        statuses = names.stream().map(Activation.failed(reason)::toStatus).toList();
+        statuses = names.stream().map(ProgramEffect.failed(reason)::toStatus).toList();
     }
 
     /** Records a change that the program will take later. */

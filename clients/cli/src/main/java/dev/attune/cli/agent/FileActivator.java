@@ -22,7 +22,7 @@ final class FileActivator {
     }
 
     /** Switches, checks again, reloads and checks the health. After a failure, the earlier files are in place. */
-    Activation activate(DirectoryPlan plan) throws IOException {
+    ProgramEffect activate(DirectoryPlan plan) throws IOException {
         if (plan.changed().isEmpty()) return restore(plan);
         Set<String> changed = findUnloaded(plan);
         Condition before = reloader.probe();
@@ -31,7 +31,7 @@ final class FileActivator {
         Optional<String> refusal = checker.checkLive(changed);
         if (refusal.isPresent()) {
             directory.undo();
-            return Activation.failed(refusal.get() + "; the earlier files are restored");
+            return ProgramEffect.failed(refusal.get() + "; the earlier files are restored");
         }
         try {
             directory.markUnverified(changed);
@@ -47,7 +47,7 @@ final class FileActivator {
         return undo(plan, changed, before, failure.get());
     }
 
-    private Activation undo(DirectoryPlan plan, Set<String> changed, Condition before, String failure)
+    private ProgramEffect undo(DirectoryPlan plan, Set<String> changed, Condition before, String failure)
             throws IOException {
         directory.undo();
         Optional<String> again = reload(changed);
@@ -58,18 +58,18 @@ final class FileActivator {
             directory.begin(plan);
             return keep(plan, describeDown(failure));
         }
-        return Activation.failed(failure + "; the earlier files are restored"
+        return ProgramEffect.failed(failure + "; the earlier files are restored"
                 + again.map(reason -> same ? ", but they fail too" : ", but " + reason)
                         .orElse(""));
     }
 
-    private Activation keep(DirectoryPlan plan, Activation result) throws IOException {
+    private ProgramEffect keep(DirectoryPlan plan, ProgramEffect result) throws IOException {
         directory.commit(plan);
         return result;
     }
 
     /** Returns to files that have worked before. No command can prevent that, because the live files may be broken. */
-    Activation restore(DirectoryPlan plan) throws IOException {
+    ProgramEffect restore(DirectoryPlan plan) throws IOException {
         Set<String> changed = findUnloaded(plan);
         Condition before = changed.isEmpty() ? Condition.UNKNOWN : reloader.probe();
         if (!changed.isEmpty()) directory.markUnverified(changed);
@@ -80,7 +80,7 @@ final class FileActivator {
         if (before == Condition.STOPPED) return describeStopped();
         Optional<String> failure = reload(changed);
         if (failure.isEmpty()) return confirm(changed);
-        return before == Condition.HEALTHY ? Activation.failed(failure.get()) : describeDown(failure.get());
+        return before == Condition.HEALTHY ? ProgramEffect.failed(failure.get()) : describeDown(failure.get());
     }
 
     /** Returns whether the program may be able to take the files that wait for it. */
@@ -105,18 +105,18 @@ final class FileActivator {
         return reloader.reload(changed).or(() -> reloader.awaitHealth(changed));
     }
 
-    private Activation confirm(Set<String> files) throws IOException {
+    private ProgramEffect confirm(Set<String> files) throws IOException {
         directory.markVerified();
-        if (!reloader.verifies(files)) return new Activation(Effect.UNKNOWN, "written; no reload or health command");
-        return reloader.findPendingRestart().map(Activation::waiting).orElse(Activation.LIVE);
+        if (!reloader.verifies(files)) return new ProgramEffect(Effect.UNKNOWN, "written; no reload or health command");
+        return reloader.findPendingRestart().map(ProgramEffect::waiting).orElse(ProgramEffect.LIVE);
     }
 
-    private Activation describeStopped() {
-        return Activation.waiting(reloader.program() + " is not running; the files are ready for its next start");
+    private ProgramEffect describeStopped() {
+        return ProgramEffect.waiting(reloader.program() + " is not running; the files are ready for its next start");
     }
 
-    private Activation describeDown(String failure) {
-        return Activation.waiting(
+    private ProgramEffect describeDown(String failure) {
+        return ProgramEffect.waiting(
                 reloader.program() + " is not running or not healthy, as before; the files stay: " + failure);
     }
 }

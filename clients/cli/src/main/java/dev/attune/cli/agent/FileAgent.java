@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * and {@link FileActivator} decides whether new files stay. Thread-safe.
  */
 public final class FileAgent implements ConfigParticipant {
-    private static final Activation PAUSED = new Activation(Effect.OVERRIDDEN, "the agent is paused on this host");
+    private static final ProgramEffect PAUSED =
+            new ProgramEffect(Effect.OVERRIDDEN, "the agent is paused on this host");
     private static final int RELOAD_PERIODS_MAX = 30;
 
     private final FileRenderer renderer;
@@ -42,7 +43,7 @@ public final class FileAgent implements ConfigParticipant {
     private Rendering installed = Rendering.NONE;
     // The snapshot to install when a pause ends; null before the first.
     private @Nullable ConfigSnapshot latest;
-    private Activation state = Activation.LIVE;
+    private ProgramEffect state = ProgramEffect.LIVE;
     private long waitingPeriods;
     private String repairFailure = "";
 
@@ -63,11 +64,11 @@ public final class FileAgent implements ConfigParticipant {
     public synchronized Optional<String> prepare(ConfigChange change) {
         accepted = null;
         if (directory.isPaused()) return Optional.empty();
-        Activation result = attempt(() -> {
+        ProgramEffect result = attempt(() -> {
             Map<String, RenderedFile> files = renderer.render(change.after()).files();
             Optional<String> refusal = check(directory.plan(files));
             if (refusal.isEmpty()) accepted = files;
-            return refusal.map(Activation::failed).orElse(Activation.LIVE);
+            return refusal.map(ProgramEffect::failed).orElse(ProgramEffect.LIVE);
         });
         if (!result.isFailure()) return Optional.empty();
         log.accept("rejected " + describe(change) + ": " + result.detail());
@@ -98,7 +99,7 @@ public final class FileAgent implements ConfigParticipant {
         record(
                 change,
                 emptyStart
-                        ? Activation.failed("the application has no files; check its name")
+                        ? ProgramEffect.failed("the application has no files; check its name")
                         : install(change.after()));
     }
 
@@ -110,7 +111,7 @@ public final class FileAgent implements ConfigParticipant {
         else record(change, attempt(() -> restore(renderer.render(change.after()))));
     }
 
-    private void record(ConfigChange change, Activation result) {
+    private void record(ConfigChange change, ProgramEffect result) {
         state = result;
         waitingPeriods = 0;
         if (result.isFailure()) {
@@ -126,7 +127,7 @@ public final class FileAgent implements ConfigParticipant {
         }
     }
 
-    private Function<String, KeyStatus> toStatuses(Activation result) {
+    private Function<String, KeyStatus> toStatuses(ProgramEffect result) {
         return name -> {
             if (result.isFailure() || result.equals(PAUSED)) return result.toStatus(name);
             if (!used.contains(name)) return new KeyStatus(name, Effect.NOT_READ, "it reaches no file on this host");
@@ -157,7 +158,7 @@ public final class FileAgent implements ConfigParticipant {
     }
 
     /** Checks, switches, reloads and verifies. */
-    public synchronized Activation install(ConfigSnapshot snapshot) {
+    public synchronized ProgramEffect install(ConfigSnapshot snapshot) {
         latest = snapshot;
         if (directory.isPaused()) return PAUSED;
         return attempt(() -> {
@@ -165,17 +166,17 @@ public final class FileAgent implements ConfigParticipant {
             DirectoryPlan plan = directory.plan(rendering.files());
             Optional<String> refusal = rendering.files().equals(accepted) ? Optional.empty() : check(plan);
             accepted = null;
-            if (refusal.isPresent()) return Activation.failed(refusal.get());
-            Activation result = activator.activate(plan);
+            if (refusal.isPresent()) return ProgramEffect.failed(refusal.get());
+            ProgramEffect result = activator.activate(plan);
             if (result.isFailure()) return result;
             markInstalled(rendering);
             if (plan.lockout() == null || result.isPending()) return result;
             log.accept("warning: " + plan.lockout());
-            return new Activation(Effect.UNKNOWN, plan.lockout());
+            return new ProgramEffect(Effect.UNKNOWN, plan.lockout());
         });
     }
 
-    private Activation restore(Rendering rendering) throws IOException {
+    private ProgramEffect restore(Rendering rendering) throws IOException {
         DirectoryPlan plan = directory.plan(rendering.files());
         markInstalled(rendering);
         return activator.restore(plan);
@@ -198,13 +199,13 @@ public final class FileAgent implements ConfigParticipant {
         // A reload that keeps failing is tried less and less often.
         if (activator.needsReload()) waitingPeriods++;
         if (Long.bitCount(waitingPeriods) > 1 && waitingPeriods % RELOAD_PERIODS_MAX != 0) return List.of();
-        Activation result = attempt(() -> restore(installed));
+        ProgramEffect result = attempt(() -> restore(installed));
         return result.isPending() ? List.of() : enter(result);
     }
 
     private List<KeyStatus> resume() {
         ConfigSnapshot snapshot = latest;
-        Activation result = snapshot == null ? Activation.LIVE : install(snapshot);
+        ProgramEffect result = snapshot == null ? ProgramEffect.LIVE : install(snapshot);
         List<KeyStatus> statuses = enter(result);
         // The operator's files stay until a release works.
         if (result.isFailure()) installed = Rendering.NONE;
@@ -212,13 +213,14 @@ public final class FileAgent implements ConfigParticipant {
     }
 
     /** Changes the state outside a release. */
-    private List<KeyStatus> enter(Activation result) {
+    private List<KeyStatus> enter(ProgramEffect result) {
         state = result;
         waitingPeriods = 0;
         log.accept(result.isPending() ? result.detail() : "the files are in effect");
         if (!result.isPending()) return outcome.settle(toStatuses(result));
         // The output of a command could quote a secret, so only the log has it.
-        Activation shown = result.equals(PAUSED) ? result : new Activation(result.effect(), "see the agent's log");
+        ProgramEffect shown =
+                result.equals(PAUSED) ? result : new ProgramEffect(result.effect(), "see the agent's log");
         return outcome.postpone(
                 installed.files().values().stream().map(RenderedFile::source).toList(), toStatuses(shown));
     }
@@ -227,9 +229,9 @@ public final class FileAgent implements ConfigParticipant {
         Map<String, RenderedFile> files = installed.files();
         if (files.isEmpty()) return List.of();
         Set<String> modified = new TreeSet<>();
-        Activation result = attempt(() -> {
+        ProgramEffect result = attempt(() -> {
             modified.addAll(directory.plan(files).writes().keySet());
-            return modified.isEmpty() ? Activation.LIVE : restore(installed);
+            return modified.isEmpty() ? ProgramEffect.LIVE : restore(installed);
         });
         String failure = result.isFailure() ? result.detail() : "";
         boolean repeated = !failure.isEmpty() && failure.equals(repairFailure);
@@ -248,22 +250,23 @@ public final class FileAgent implements ConfigParticipant {
         }
         String detail = "modified on the host at " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + "; "
                 + (failure.isEmpty() ? "restored" : "the repair failed, see the agent's log");
-        var shown = new Activation(failure.isEmpty() ? result.effect() : Effect.OVERRIDDEN, detail);
+        var shown = new ProgramEffect(failure.isEmpty() ? result.effect() : Effect.OVERRIDDEN, detail);
         return sources.stream().map(shown::toStatus).toList();
     }
 
     /** A step that works on files. */
     private interface FileStep {
-        Activation run() throws IOException;
+        ProgramEffect run() throws IOException;
     }
 
-    private static Activation attempt(FileStep step) {
+    private static ProgramEffect attempt(FileStep step) {
         try {
             return step.run();
         } catch (IOException e) {
-            return Activation.failed("cannot write the files: " + e.getClass().getSimpleName() + ": " + e.getMessage());
+            return ProgramEffect.failed(
+                    "cannot write the files: " + e.getClass().getSimpleName() + ": " + e.getMessage());
         } catch (AttuneException e) {
-            return Activation.failed(String.valueOf(e.getMessage()));
+            return ProgramEffect.failed(String.valueOf(e.getMessage()));
         }
     }
 

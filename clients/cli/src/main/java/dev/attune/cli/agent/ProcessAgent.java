@@ -46,7 +46,7 @@ public final class ProcessAgent implements ConfigParticipant {
     private volatile long startedNanos;
     private volatile Consumer<Throwable> failureReporter = failure -> {};
     // The result of the restart that gave the running process its variables.
-    private Activation lastRestart = Activation.LIVE;
+    private ProgramEffect lastRestart = ProgramEffect.LIVE;
 
     /**
      * How changes are applied.
@@ -210,7 +210,7 @@ public final class ProcessAgent implements ConfigParticipant {
         StartVerifier.Baseline before = settings.verifier.measure(previous);
         watched = null;
         program.stop();
-        Activation result;
+        ProgramEffect result;
         try {
             Process process = start(variables);
             result = settings.verifier.verify(process, variables, before);
@@ -221,7 +221,7 @@ public final class ProcessAgent implements ConfigParticipant {
                 return Optional.empty();
             }
         } catch (IOException e) {
-            result = Activation.failed(String.valueOf(e.getMessage()));
+            result = ProgramEffect.failed(String.valueOf(e.getMessage()));
         }
         // A program that is stopped together with this command has not failed, so nothing may be reported.
         program.blockIfShutDown();
@@ -230,8 +230,8 @@ public final class ProcessAgent implements ConfigParticipant {
         program.stop();
         Process earlier = start(previous);
         watch(earlier, previous);
-        Activation back = settings.verifier.awaitReady(earlier, previous, before);
-        lastRestart = back.isFailure() ? new Activation(KeyStatus.Effect.UNKNOWN, back.detail()) : back;
+        ProgramEffect back = settings.verifier.awaitReady(earlier, previous, before);
+        lastRestart = back.isFailure() ? new ProgramEffect(KeyStatus.Effect.UNKNOWN, back.detail()) : back;
         return Optional.of(result.detail()
                 + (back.isFailure()
                         ? "; with the earlier values, " + back.detail()

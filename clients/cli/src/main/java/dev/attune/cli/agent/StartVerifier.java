@@ -60,8 +60,8 @@ public final class StartVerifier {
     }
 
     /** Waits until a new process is ready and has stayed up. The detail of a success says what was checked. */
-    Activation verify(Process process, Map<String, String> variables, Baseline before) throws InterruptedException {
-        Activation ready = awaitReady(process, variables, before);
+    ProgramEffect verify(Process process, Map<String, String> variables, Baseline before) throws InterruptedException {
+        ProgramEffect ready = awaitReady(process, variables, before);
         if (ready.isFailure()) return ready;
         boolean hasEvidence = !ready.detail().isEmpty();
         Duration uptime = Objects.requireNonNullElse(settle, hasEvidence ? SETTLE_WHEN_READY : SETTLE_WITHOUT_EVIDENCE);
@@ -69,38 +69,40 @@ public final class StartVerifier {
         String stayed = "stayed up for " + uptime.toSeconds() + " s";
         if (before.healthy) {
             Optional<String> relapse = health.runUntilSuccess(WORKING_DIRECTORY, variables);
-            return relapse.map(Activation::failed).orElse(new Activation(Effect.LIVE, "healthy, and " + stayed));
+            return relapse.map(ProgramEffect::failed).orElse(new ProgramEffect(Effect.LIVE, "healthy, and " + stayed));
         }
         String checked = hasEvidence ? ready.detail() + ", and " + stayed : "only checked that it " + stayed;
-        if (!health.isGiven()) return new Activation(ready.effect(), checked + (hasEvidence ? "" : "; add --health"));
+        if (!health.isGiven())
+            return new ProgramEffect(ready.effect(), checked + (hasEvidence ? "" : "; add --health"));
         return isHealthy(variables)
-                ? new Activation(Effect.LIVE, "healthy, and " + stayed)
-                : new Activation(Effect.UNKNOWN, checked + "; not healthy, as before the restart");
+                ? new ProgramEffect(Effect.LIVE, "healthy, and " + stayed)
+                : new ProgramEffect(Effect.UNKNOWN, checked + "; not healthy, as before the restart");
     }
 
     /** Waits until a new process is as ready as its predecessor. The detail of a success is empty without evidence. */
-    Activation awaitReady(Process process, Map<String, String> variables, Baseline before) throws InterruptedException {
+    ProgramEffect awaitReady(Process process, Map<String, String> variables, Baseline before)
+            throws InterruptedException {
         long started = System.nanoTime();
         long withoutPorts = started;
         while (process.isAlive()) {
             String missing;
             if (before.healthy) {
                 Optional<String> failure = health.run(WORKING_DIRECTORY, variables);
-                if (failure.isEmpty()) return new Activation(Effect.LIVE, "healthy");
+                if (failure.isEmpty()) return new ProgramEffect(Effect.LIVE, "healthy");
                 missing = failure.get();
             } else {
-                if (before.ports.isEmpty()) return Activation.LIVE;
+                if (before.ports.isEmpty()) return ProgramEffect.LIVE;
                 // Ports are counted, because a release or the operating system may choose other numbers.
                 Set<Integer> ports = program.findListeningPorts();
                 if (ports.size() >= before.ports.size())
-                    return new Activation(Effect.LIVE, "listens on " + name(ports));
+                    return new ProgramEffect(Effect.LIVE, "listens on " + name(ports));
                 if (ports.isEmpty()) withoutPorts = System.nanoTime();
                 missing = "it listens on " + name(ports) + ", but listened on " + name(before.ports);
                 if (System.nanoTime() - withoutPorts > OTHER_PORTS.toNanos())
-                    return new Activation(Effect.UNKNOWN, missing);
+                    return new ProgramEffect(Effect.UNKNOWN, missing);
             }
             if (process.isAlive() && System.nanoTime() - started > timeout.toNanos())
-                return Activation.failed(
+                return ProgramEffect.failed(
                         program.name() + " was not ready after " + timeout.toSeconds() + " s: " + missing);
             exitsWithin(process, POLL);
         }
@@ -115,8 +117,8 @@ public final class StartVerifier {
         return process.isAlive() ? unhealthy : Optional.of(describeExit(process).detail());
     }
 
-    Activation describeExit(Process process) {
-        return Activation.failed(program.name() + " exited with code " + process.exitValue());
+    ProgramEffect describeExit(Process process) {
+        return ProgramEffect.failed(program.name() + " exited with code " + process.exitValue());
     }
 
     private static boolean exitsWithin(Process process, Duration time) throws InterruptedException {

@@ -1,4 +1,4 @@
-# The start of every preset. A preset defines check, running, reload, healthy and complete; see Preset.
+# The start of every preset. A preset defines check, running, reload, healthy and complete; see ProgramPreset.
 PATH=$PATH:/usr/sbin:/sbin
 deadline=$(($(date +%s) + timeout - 2))
 

@@ -2,9 +2,9 @@ package dev.attune.config.template;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.samskivert.mustache.MustacheException;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,7 +47,16 @@ enum Quoting {
                         .replace(">", "&gt;")
                         .replace("\"", "&quot;")
                         .replace("'", "&apos;");
-            case URL -> URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+            case URL -> percentEncode(value);
         };
+    }
+
+    private static String percentEncode(String value) {
+        StringBuilder encoded = new StringBuilder();
+        for (byte each : value.getBytes(StandardCharsets.UTF_8)) {
+            if (each > 0 && (Character.isLetterOrDigit(each) || "-._~".indexOf(each) >= 0)) encoded.append((char) each);
+            else encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits(each));
+        }
+        return encoded.toString();
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 
@@ -81,7 +82,7 @@ public final class TemplateRenderer {
 
     /** Returns the keys that the templates have read so far. */
     public Set<String> usedKeys() {
-        return Set.copyOf(scope.usedKeys());
+        return new TreeSet<>(scope.usedKeys());
     }
 
     /** Returns why a file is a template that no keys can render. Empty for a valid template, and for any other file. */

@@ -4,13 +4,13 @@ import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
 import com.samskivert.mustache.Template;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ final class TemplateScope implements Mustache.Collector {
     private static final String ENTRY_NAME = "-key";
 
     private final KeyTree root;
-    private final Set<String> usedKeys = new HashSet<>();
+    private final Set<String> usedKeys = new TreeSet<>();
     private int steps;
 
     /** An entry of a map in a loop. */

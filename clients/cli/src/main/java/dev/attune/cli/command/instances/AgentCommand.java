@@ -1,13 +1,13 @@
 package dev.attune.cli.command.instances;
 
-import dev.attune.cli.agent.Activation;
 import dev.attune.cli.agent.FileAgent;
 import dev.attune.cli.agent.FileRenderer;
 import dev.attune.cli.agent.FileRules;
 import dev.attune.cli.agent.ManagedDirectory;
 import dev.attune.cli.agent.OwnershipRules;
-import dev.attune.cli.agent.Preset;
-import dev.attune.cli.agent.Preset.Step;
+import dev.attune.cli.agent.ProgramEffect;
+import dev.attune.cli.agent.ProgramPreset;
+import dev.attune.cli.agent.ProgramPreset.Step;
 import dev.attune.cli.agent.ReleaseChecker;
 import dev.attune.cli.agent.RetrySchedule;
 import dev.attune.cli.agent.ServiceReloader;
@@ -55,7 +55,7 @@ public final class AgentCommand extends BaseCommand {
     private static final Duration RELOAD_PAUSE = Duration.ofSeconds(3);
 
     private final LevelLookup level = new LevelLookup(() -> context.client());
-    private @Nullable Preset preset;
+    private @Nullable ProgramPreset preset;
 
     @Parameters(arity = "0..1", paramLabel = "ENV/APP", description = "The application, for example prod/nginx.")
     @Nullable String place;
@@ -131,7 +131,7 @@ public final class AgentCommand extends BaseCommand {
         subscription.place(place);
         String application = Names.require("environment", subscription.environment) + "/"
                 + Names.require("application", subscription.application);
-        if (presetName != null) usePreset(Preset.parse(presetName));
+        if (presetName != null) usePreset(ProgramPreset.parse(presetName));
         var ownership = new OwnershipRules(mode, fileModes, owner, fileOwners, level);
         try (var managed = new ManagedDirectory(directory, application, ownership, this::log)) {
             if (subscription.cache == null) subscription.cache = managed.cacheDirectory();
@@ -141,7 +141,7 @@ public final class AgentCommand extends BaseCommand {
         }
     }
 
-    private void usePreset(Preset chosen) {
+    private void usePreset(ProgramPreset chosen) {
         preset = chosen;
         if (verification.timeoutSeconds == null) verification.timeoutSeconds = PRESET_TIMEOUT_SECONDS;
         if (owner != null) return;
@@ -189,7 +189,7 @@ public final class AgentCommand extends BaseCommand {
                         ErrorCode.NOT_FOUND,
                         "The application has no files. Check its name. " + directory + " is unchanged.");
             logIfOffline(config);
-            Activation result = agent.install(config.snapshot());
+            ProgramEffect result = agent.install(config.snapshot());
             if (!agent.installedFiles().isEmpty())
                 log("files in " + directory + ": " + String.join(", ", agent.installedFiles()));
             if (result.isPending()) log(result.detail());

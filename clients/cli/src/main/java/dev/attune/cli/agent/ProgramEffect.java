@@ -4,16 +4,16 @@ import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 
 /** The effect that new files or variables have on a program. */
-public record Activation(Effect effect, String detail) {
-    static final Activation LIVE = new Activation(Effect.LIVE, "");
+public record ProgramEffect(Effect effect, String detail) {
+    static final ProgramEffect LIVE = new ProgramEffect(Effect.LIVE, "");
 
-    static Activation failed(String reason) {
-        return new Activation(Effect.FAILED, reason);
+    static ProgramEffect failed(String reason) {
+        return new ProgramEffect(Effect.FAILED, reason);
     }
 
     /** Returns the result for files that stay in place, although the program does not use them yet. */
-    static Activation waiting(String reason) {
-        return new Activation(Effect.RESTART_REQUIRED, reason);
+    static ProgramEffect waiting(String reason) {
+        return new ProgramEffect(Effect.RESTART_REQUIRED, reason);
     }
 
     public boolean isFailure() {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** The commands and file owners for a program as Debian installs it. The commands are functions of a shell script. */
-public enum Preset {
+public enum ProgramPreset {
     // The master reads the configuration as root, but the workers read password files.
     NGINX("", Map.of("*htpasswd*", ":www-data")),
     HAPROXY("", Map.of()),
@@ -36,14 +36,14 @@ public enum Preset {
     @SuppressWarnings("ImmutableEnumChecker")
     private final Map<String, String> fileOwners;
 
-    Preset(String owner, Map<String, String> fileOwners) {
+    ProgramPreset(String owner, Map<String, String> fileOwners) {
         this.owner = owner;
         this.fileOwners = fileOwners;
     }
 
     /** Returns the preset of a program, in any letter case. */
-    public static Preset parse(String name) {
-        for (Preset each : values()) if (each.name().equalsIgnoreCase(name)) return each;
+    public static ProgramPreset parse(String name) {
+        for (ProgramPreset each : values()) if (each.name().equalsIgnoreCase(name)) return each;
         throw new IllegalArgumentException(
                 "--preset: " + name + " (expected: nginx, haproxy, prometheus or postgresql)");
     }
@@ -75,7 +75,7 @@ public enum Preset {
     }
 
     private static String read(String resource) {
-        try (InputStream in = Objects.requireNonNull(Preset.class.getResourceAsStream(resource))) {
+        try (InputStream in = Objects.requireNonNull(ProgramPreset.class.getResourceAsStream(resource))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,4 +1,7 @@
 import { BASE } from "./base";
+import type { components } from "./generated";
+
+type RolloutInfo = components["schemas"]["RolloutInfo"];
 
 /** What the API said instead of an answer. */
 export class Problem extends Error {
@@ -111,7 +114,26 @@ export async function call<T>(method: string, path: string, options: RequestOpti
 
   if (!answer.ok) throw await problem(answer);
   if (options.raw) return new Uint8Array(await answer.arrayBuffer()) as T;
-  return (answer.status === 204 ? undefined : await answer.json()) as T;
+  const body = await answer.text();
+  const rollout = answer.headers.get("Attune-Rollout");
+  if (rollout) await awaitOutcome(rollout);
+  return (body === "" ? undefined : JSON.parse(body)) as T;
+}
+
+/** Waits for the rollout that decides the outcome of a write, given as `ENV/NUMBER`. Fails unless it commits. */
+async function awaitOutcome(address: string): Promise<void> {
+  const [environment = "", number = ""] = address.split("/");
+  const path = api`envs/${environment}/rollouts/${number}`;
+  let rollout: RolloutInfo | undefined;
+  try {
+    while (!rollout?.ended)
+      rollout = await call<RolloutInfo>("GET", path, { query: rollout ? { wait: 20, after: rollout.step } : {} });
+  } catch {
+    throw new Problem(0, "OUTCOME_UNKNOWN", "");
+  }
+  if (rollout.phase === "COMMITTED") return;
+  const outcome = rollout.phase === "ABORTED" ? "Nothing was published" : "The release was rolled back";
+  throw new Problem(412, "FAILED_PRECONDITION", `${outcome}: ${rollout.reason}`);
 }
 
 async function problem(answer: Response): Promise<Problem> {

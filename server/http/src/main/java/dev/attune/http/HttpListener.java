@@ -60,6 +60,7 @@ public final class HttpListener implements AutoCloseable {
     public HttpListener(
             Vertx vertx, RouteTable table, Authorizer authorizer, LiveStreams streams, RequestMetrics meters) {
         this.meters = meters;
+        meters.addWorkers(workers::countWorking, workers::countQueued);
         this.vertx = vertx;
         this.table = table;
         this.authorizer = authorizer;

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,7 +32,7 @@ public final class Request {
     private final String address;
     private final RequestMemory memory;
     private final Reservation responseMemory;
-    private final Executor workers;
+    private final WorkerPool workers;
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private final CompletableFuture<Void> parked = new CompletableFuture<>();
     private final CompletableFuture<Void> idleTimeoutSuspended = new CompletableFuture<>();
@@ -49,7 +48,7 @@ public final class Request {
             Bytes body,
             String address,
             MemoryBudget budget,
-            Executor workers) {
+            WorkerPool workers) {
         this.workers = workers;
         this.memory = new RequestMemory(budget, this::isReadOnly);
         this.responseMemory = budget.responses().reservation();
@@ -228,6 +227,15 @@ public final class Request {
         String raw = pathParameters.get(name);
         if (raw == null) throw new IllegalArgumentException("path parameter: " + name + " is not in " + route.path());
         return raw;
+    }
+
+    /** Runs the handler on a worker thread, unless the queue is full or the client gives up meanwhile. A late write could overwrite a newer one. */
+    CompletableFuture<Reply> serve(BlockingHandler handler) {
+        workers.requireRoom();
+        return onWorker(() -> {
+            RequestMemory.requireConnected();
+            return handler.serve(this);
+        });
     }
 
     /** Runs a blocking step of this request on a worker thread. */

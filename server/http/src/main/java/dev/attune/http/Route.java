@@ -48,8 +48,7 @@ public record Route(
     /** Returns a route that reads no body. */
     public static Route of(
             String method, String path, Permission permission, String operationId, BlockingHandler handler) {
-        return ofAsync(
-                method, path, permission, operationId, request -> request.onWorker(() -> handler.serve(request)));
+        return ofAsync(method, path, permission, operationId, request -> request.serve(handler));
     }
 
     public static Route get(String path, Permission permission, String operationId, BlockingHandler handler) {

@@ -1,36 +1,45 @@
 package dev.attune.http;
 
 import dev.attune.http.memory.RequestThread;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import io.vertx.core.Context;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Threads for code that blocks. A task takes an idle thread, else a new one, and waits only if the pool has reached its size. */
+/**
+ * Threads for code that blocks. A limited number of tasks work at a time, and the others are queued. A task that {@linkplain #park parks}
+ * for a long wait does not count, so writes that wait for instances delay no other request. Thread-safe.
+ */
 public final class WorkerPool implements Executor, AutoCloseable {
     /** The number of requests that a listener serves at once. Most of them are waiting for their commit. */
     public static final int REQUEST_THREADS = 128;
 
+    private static final int QUEUED_MAX = 4_096;
     private static final long IDLE_SECONDS = 60;
 
-    private final LinkedTransferQueue<Runnable> waiting = new HandOffQueue();
+    private final int workingMax;
     private final ThreadPoolExecutor threads;
+    // Both are guarded by this.
+    private final Queue<Runnable> queued = new ArrayDeque<>();
+    private int working;
 
-    public WorkerPool(String name, int threadsMax) {
+    public WorkerPool(String name, int workingMax) {
+        this.workingMax = workingMax;
         AtomicInteger count = new AtomicInteger();
-        ThreadFactory factory = task -> {
-            Thread thread = new RequestThread(task, name + "-" + count.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
         threads = new ThreadPoolExecutor(
-                1, threadsMax, IDLE_SECONDS, TimeUnit.SECONDS, waiting, factory, (task, full) -> {
-                    if (full.isShutdown()) throw new RejectedExecutionException(name + " has stopped.");
-                    waiting.add(task);
+                1, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+                    Thread thread = new Worker(task, name + "-" + count.incrementAndGet(), this);
+                    thread.setDaemon(true);
+                    return thread;
                 });
     }
 
@@ -39,9 +48,48 @@ public final class WorkerPool implements Executor, AutoCloseable {
         return Context.isOnEventLoopThread();
     }
 
+    /** Runs a long wait, and lets another task work meanwhile. The thread stays occupied, so the caller must limit the number of such waits. */
+    public static <T> T park(Supplier<T> wait) {
+        if (!(Thread.currentThread() instanceof Worker worker) || worker.parked) return wait.get();
+        worker.parked = true;
+        try {
+            Runnable next = worker.pool.takeNext();
+            if (next != null) worker.pool.start(next);
+            return wait.get();
+        } finally {
+            worker.parked = false;
+            worker.pool.resume();
+        }
+    }
+
+    /** Fails with {@code OVERLOADED} if the queue is full. Call it before the first task of a request, whose later tasks are always accepted. */
+    public void requireRoom() {
+        if (countQueued() >= QUEUED_MAX)
+            throw new AttuneException(
+                    ErrorCode.OVERLOADED, "Too many requests are waiting on this node (limit: " + QUEUED_MAX + ").");
+    }
+
     @Override
     public void execute(Runnable task) {
-        threads.execute(task);
+        if (threads.isShutdown()) throw new RejectedExecutionException("The workers have stopped.");
+        synchronized (this) {
+            if (working >= workingMax) {
+                queued.add(task);
+                return;
+            }
+            working++;
+        }
+        start(task);
+    }
+
+    /** Returns the number of running tasks that are not parked. */
+    public synchronized int countWorking() {
+        return working;
+    }
+
+    /** Returns the number of tasks that wait for a worker. */
+    public synchronized int countQueued() {
+        return queued.size();
     }
 
     /** Lets running tasks finish. An interrupt would close the files that they read. */
@@ -50,11 +98,39 @@ public final class WorkerPool implements Executor, AutoCloseable {
         threads.shutdown();
     }
 
-    /** Accepts a task only for an idle thread, which makes the executor start another thread before it queues. */
-    private static final class HandOffQueue extends LinkedTransferQueue<Runnable> {
-        @Override
-        public boolean offer(Runnable task) {
-            return tryTransfer(task);
+    private void start(Runnable first) {
+        threads.execute(() -> {
+            for (Runnable task = first; task != null; task = takeNext()) run(task);
+        });
+    }
+
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error e) {
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+        }
+    }
+
+    /** Passes the caller's place on to a queued task, or gives it up and returns null. Resumed tasks can exceed the limit for a moment. */
+    private synchronized @Nullable Runnable takeNext() {
+        Runnable next = working > workingMax ? null : queued.poll();
+        if (next == null) working--;
+        return next;
+    }
+
+    private synchronized void resume() {
+        working++;
+    }
+
+    private static final class Worker extends RequestThread {
+        private final WorkerPool pool;
+        private boolean parked;
+
+        Worker(Runnable work, String name, WorkerPool pool) {
+            super(work, name);
+            this.pool = pool;
         }
     }
 }

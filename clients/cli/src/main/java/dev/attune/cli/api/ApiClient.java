@@ -47,6 +47,7 @@ public final class ApiClient {
     private long calls;
     private int endpoint;
     private String delivery = "";
+    private boolean unchecked;
 
     /** A client for this connection. */
     public ApiClient(Connection connection) {
@@ -160,6 +161,10 @@ public final class ApiClient {
     private HttpResponse<InputStream> awaitInstances(ApiRequest request, HttpResponse<InputStream> response) {
         if (request.method().equals("GET")) return response;
         delivery = response.headers().firstValue("Attune-Delivery").orElse("");
+        unchecked = response.headers()
+                .firstValue("Attune-Votes")
+                .filter("0"::equals)
+                .isPresent();
         response.headers()
                 .firstValue("Attune-Rollout")
                 .ifPresent(rollout -> delivery = RunningWrite.await(this, rollout, warnings));
@@ -169,6 +174,12 @@ public final class ApiClient {
     /** Returns what the instances did with this client's last write, if they voted on it. */
     public Optional<String> delivery() {
         return Optional.of(delivery).filter(summary -> !summary.isEmpty());
+    }
+
+    /** Works like {@link #delivery}, and also says if no instance was there to check a checked write. */
+    public Optional<String> describeDelivery() {
+        return delivery().or(() -> Optional.of("not checked: no voting instance is connected")
+                .filter(text -> unchecked));
     }
 
     private String nextRequestId() {
@@ -198,8 +209,9 @@ public final class ApiClient {
         request.headers().forEach(builder::header);
         if (requestId != null) builder.header("Attune-Request-Id", requestId);
         if (connection.token() != null) builder.header("Authorization", "Bearer " + connection.token());
-        if (!request.streaming())
-            builder.timeout(connection.timeout().multipliedBy(request.path().isBulk() ? BULK_TIMEOUT_FACTOR : 1));
+        boolean slow =
+                request.path().isBulk() || (requestId != null && request.path().isVotedOn());
+        if (!request.streaming()) builder.timeout(connection.timeout().multipliedBy(slow ? BULK_TIMEOUT_FACTOR : 1));
         return builder.build();
     }
 

@@ -72,6 +72,11 @@ public final class ApiPath {
                 || path.matches("/api/v1/(users|login/password).*");
     }
 
+    /** Returns whether a write to this resource may wait for the vote of the instances. */
+    boolean isVotedOn() {
+        return path.matches("/api/v1/envs/[^/]+/apps/[^/]+/(files/|tun).*");
+    }
+
     private static String encode(Object part) {
         return URLEncoder.encode(part.toString(), StandardCharsets.UTF_8).replace("+", "%20");
     }

@@ -70,7 +70,7 @@ public final class PlanExecutor {
                             + " files were released before this. Run the command again to continue.",
                     e);
         }
-        source.client().delivery().ifPresent(terminal::say);
+        source.client().describeDelivery().ifPresent(terminal::say);
         return new PlanResult(changes, updateSource(plan, changes));
     }
 

@@ -8,11 +8,13 @@ import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.DryRunVotes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -76,6 +78,20 @@ public final class SourceClient {
     public DryRunResponse dryRun(DryRunRequest request) {
         return client.call(ApiRequest.json("POST", path.resolve("dry-run"), request), DryRunResponse.class)
                 .body();
+    }
+
+    /** Asks the running instances about the files of a plan. */
+    public VoteResponse vote(ApplyPlan plan) {
+        String from = plan.imported().from();
+        DryRunRequest request = new DryRunRequest(
+                from.isEmpty() ? null : from,
+                false,
+                plan.changes().stream()
+                        .map(change -> change.files().stream()
+                                .map(PlannedFile::desired)
+                                .toList())
+                        .toList());
+        return DryRunVotes.request(client, ApiRequest.json("POST", path.resolve("vote"), request));
     }
 
     SourceChange submit(SourceChangeRequest request) {

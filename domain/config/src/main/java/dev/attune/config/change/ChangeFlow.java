@@ -108,6 +108,12 @@ public final class ChangeFlow {
         return change.in(ChangeState.APPROVED, change.approvers(), 0, why);
     }
 
+    /** Returns a released change whose outcome a rollout has yet to decide. */
+    public static Change takenOver(Change change, long rollout) {
+        return released(change, List.of())
+                .in(ChangeState.RELEASING, change.approvers(), 0, "released by rollout " + rollout);
+    }
+
     /** The change once it was released. */
     public static Change released(Change change, List<Change.Result> results) {
         return new Change(

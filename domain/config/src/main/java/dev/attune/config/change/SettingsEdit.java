@@ -57,12 +57,22 @@ public record SettingsEdit(FileSettings before, FileSettings after) {
 
     /** Returns the writes for the settings of a change. The overlays of a file share one. */
     public static List<Operation> planWrites(String environment, List<ChangeEdit> edits) {
+        return plan(environment, edits, SettingsEdit::after);
+    }
+
+    /** Returns the writes that undo {@link #planWrites}. */
+    public static List<Operation> planUndo(String environment, List<ChangeEdit> edits) {
+        return plan(environment, edits, SettingsEdit::before);
+    }
+
+    private static List<Operation> plan(
+            String environment, List<ChangeEdit> edits, Function<SettingsEdit, FileSettings> chosen) {
         Map<Bytes, Operation> writes = new LinkedHashMap<>();
         for (ChangeEdit each : edits) {
             SettingsEdit settings = each.settings();
             if (settings == null) continue;
             Bytes key = FileSettings.key(environment, each.application(), each.file());
-            writes.put(key, Operation.Put.of(key, settings.after.encode()));
+            writes.put(key, Operation.Put.of(key, chosen.apply(settings).encode()));
         }
         return List.copyOf(writes.values());
     }

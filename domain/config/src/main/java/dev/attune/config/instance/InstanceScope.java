@@ -20,6 +20,11 @@ public record InstanceScope(String environment, String application) {
         return new InstanceScope(path[1], path[2]);
     }
 
+    /** Returns whether this scope selects the instances of an application. */
+    public boolean includes(InstanceScope one) {
+        return application.isEmpty() ? environment.equals(one.environment) : equals(one);
+    }
+
     /** Returns the part of a key that selects this scope. */
     public String toPrefix() {
         return environment + "/" + (application.isEmpty() ? "" : application + "/");

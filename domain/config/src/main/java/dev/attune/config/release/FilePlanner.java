@@ -315,6 +315,12 @@ public final class FilePlanner {
         return new FilePlan.Move(guarded(file, Optional.of(pointer), also, List.of(put)), placed.stable());
     }
 
+    /** Returns the transaction that locks, unlocks or undoes a write that has passed the gate. */
+    public static Operation.Txn settle(Coordinate file, Pointer read, Pointer next) {
+        Operation put = Operation.Put.of(FileKeys.pointer(file), next.encode());
+        return guarded(file, Optional.of(read), TxnAttachments.NOTHING, List.of(put));
+    }
+
     /**
      * Where a rollout puts the pointer of a file.
      *

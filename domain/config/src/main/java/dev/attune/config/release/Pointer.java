@@ -80,6 +80,16 @@ public record Pointer(
         return stable == 0;
     }
 
+    /** Returns this pointer with another lock; null for none. */
+    public Pointer withHold(@Nullable RolloutLock lock) {
+        return new Pointer(stable, latest, sha256, author, timeMillis, revision, gray, lock);
+    }
+
+    /** Returns this pointer unlocked at an earlier release, or at 0 for a file that did not exist. No canary rule outlives its file. */
+    public Pointer returnTo(long release, String itsSha256) {
+        return new Pointer(release, latest, itsSha256, author, timeMillis, revision, release == 0 ? List.of() : gray);
+    }
+
     /** This pointer moved by {@code metadata}. */
     Pointer with(long newStable, long newLatest, String newSha256, List<GrayRule> rules, ReleaseMetadata metadata) {
         if (rules.size() > GRAY_MAX) throw new AttuneException(ErrorCode.TOO_LARGE, describeExcess(rules));

@@ -19,6 +19,7 @@ import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.CheckResult;
+import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.publish.PublishService;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -286,7 +287,11 @@ final class Drafts {
     /** Advances a change until it is released. Other requests may edit, reopen, submit or release it between the steps. */
     private Change submitAndRelease(
             Principal caller, String environment, Change change, boolean emergency, int attempt) {
-        if (change.state() == ChangeState.RELEASED || change.state() == ChangeState.RELEASING) return change;
+        if (change.state() == ChangeState.RELEASED) return change;
+        if (change.state() == ChangeState.RELEASING)
+            throw new AttuneException(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    "Change " + change.id() + " of " + environment + " is being rolled out, and can still fail.");
         if (change.state() == ChangeState.REVIEW)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
@@ -295,15 +300,24 @@ final class Drafts {
         if (attempt > ATTEMPTS_MAX) throw createConflict();
         boolean submits = change.state() == ChangeState.DRAFT;
         try {
-            if (!submits)
-                return changes.release(caller, environment, change.id()).result();
+            if (!submits) {
+                Delivered<Change> released = changes.release(caller, environment, change.id());
+                released.status().awaitEnd();
+                return released.result();
+            }
             changes.submit(caller, environment, change.id());
         } catch (AttuneException e) {
             if (e.code() != ErrorCode.CONFLICT && e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
             // Only a concurrent edit of the change is a reason to try again.
-            if (!submits && changes.get(caller, environment, change.id()).equals(change)) throw e;
+            Change now = changes.get(caller, environment, change.id());
+            if (!submits && (now.equals(change) || wasRefused(now))) throw e;
         }
         return submitAndRelease(
                 caller, environment, changes.get(caller, environment, change.id()), emergency, attempt + 1);
+    }
+
+    /** The note of an approved change says why its release failed. */
+    private static boolean wasRefused(Change change) {
+        return change.state() == ChangeState.APPROVED && !change.note().isEmpty();
     }
 }

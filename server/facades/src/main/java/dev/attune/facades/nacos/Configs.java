@@ -140,7 +140,8 @@ final class Configs {
         metadata.storeAfter(caller, file, described.forFile(file.file()), () -> {
             try {
                 WriteOptions edit = createEdit(caller, file, wanted);
-                if (wanted.betaAddresses().isEmpty()) publisher.publish(caller, file, text, edit);
+                if (wanted.betaAddresses().isEmpty())
+                    publisher.publish(caller, file, text, edit).awaitEnd();
                 else canaries.put(caller, file, beta(wanted.betaAddresses()), text, edit);
             } catch (InvalidDocumentException e) {
                 throw addCommand(file, e);
@@ -188,7 +189,8 @@ final class Configs {
     /** Deletes a configuration. Succeeds if it does not exist. */
     void remove(Principal caller, ConfigKey key) {
         Coordinate file = locate(caller, key, ReadLevel.LINEARIZABLE);
-        found(() -> publisher.delete(caller, file, false, WriteOptions.because("")));
+        found(() ->
+                publisher.delete(caller, file, false, WriteOptions.because("")).awaitEnd());
     }
 
     /** Ends the beta release. Succeeds if there is none. */

@@ -117,6 +117,12 @@ public final class RequestMemory {
         if (request != null) request.release();
     }
 
+    /** Fails with {@code UNAVAILABLE} if the client of the caller's request has disconnected. Call it before a write that has waited. */
+    public static void requireConnected() {
+        RequestMemory request = current();
+        if (request != null && request.abandoned) throw request.refuse();
+    }
+
     /** Call this when the client has disconnected. The request stops waiting, and a read-only request fails at its next read. */
     public synchronized void abandon() {
         abandoned = true;

@@ -3,11 +3,11 @@ package dev.attune.http.memory;
 import org.jspecify.annotations.Nullable;
 
 /** A thread that may block, and that works for one request at a time. */
-public final class RequestThread extends Thread {
+public abstract class RequestThread extends Thread {
     /** The request that this thread is working for. Only this thread uses the field. */
     @Nullable RequestMemory request;
 
-    public RequestThread(Runnable work, String name) {
+    protected RequestThread(Runnable work, String name) {
         super(work, name);
     }
 }

@@ -48,6 +48,7 @@ import dev.attune.services.changes.ChangeService;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.delivery.CheckedDelivery;
 import dev.attune.services.facade.ClusterView;
 import dev.attune.services.facade.Services;
 import dev.attune.services.history.HistoryCompactor;
@@ -62,8 +63,8 @@ import dev.attune.services.level.LevelService;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.FileServices;
-import dev.attune.services.rollouts.CheckedDelivery;
 import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.rollouts.Voters;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.subscribe.SubscriptionService;
@@ -289,7 +290,12 @@ public final class AttuneNode implements AutoCloseable {
         InstanceReader connected =
                 (environment, application, level) -> Futures.await(directory.list(environment, application, level));
         CheckedDelivery votes = new CheckedDelivery(
-                core.keyspace(), directory, audit, core.host().memory());
+                core.keyspace(),
+                directory,
+                instanceWiring.voters(),
+                instanceWiring,
+                audit,
+                core.host().memory());
         ServiceWiring services = new ServiceWiring(
                 core,
                 keyspace -> FileServices.create(keyspace, clock, secrets, policies, connected, votes),
@@ -311,6 +317,10 @@ public final class AttuneNode implements AutoCloseable {
         measuring.mount(table, rollouts, leader);
         tuning.mount(table);
         leader.every(1, "tuning", tuning::turn);
+        leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);
+        requests.addWorkers(
+                core.threads().requests()::countWorking, core.threads().requests()::countQueued);
+        Voters voters = instanceWiring.voters().inFrontOf(rollouts.voters());
         new NodeMetrics(
                         core,
                         data,
@@ -322,13 +332,13 @@ public final class AttuneNode implements AutoCloseable {
                         instances,
                         connections,
                         NotificationWiring.mount(table, core, secrets, clock),
-                        leader)
+                        List.of(leader::writeTo, votes::writeTo))
                 .mount(table);
         SubscriptionService subscriptions =
-                ServiceWiring.mountSubscriptions(table, core, secrets, instances, rollouts, files.reader());
+                ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader());
         SessionServices.Fleet fleet = new SessionServices.Fleet(
                 instances,
-                rollouts.voters(),
+                voters,
                 measuring.access(),
                 new StartFailureService(new KeyspaceClient(core.keyspace()), clock)::report);
         SessionServices sessions = new SessionServices(

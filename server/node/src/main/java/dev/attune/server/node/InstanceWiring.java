@@ -1,5 +1,6 @@
 package dev.attune.server.node;
 
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.Bytes;
@@ -8,16 +9,21 @@ import dev.attune.services.instances.InstanceAnnouncer;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstancePeers;
 import dev.attune.services.instances.Instances;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.votes.LocalVoters;
+import dev.attune.services.votes.VotePeers;
 import dev.attune.transport.PeerTransport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Connects this node's instances to the log and to the queries of the other nodes. */
-final class InstanceWiring implements InstancePeers {
+final class InstanceWiring implements InstancePeers, VotePeers {
     private static final int SERVICE = 34;
+    private static final int VOTE_SERVICE = 36;
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
     private static final long TICK_MILLIS = 200;
     private static final long WITHDRAW_MILLIS = 1_000;
@@ -27,6 +33,7 @@ final class InstanceWiring implements InstancePeers {
     private final AddressTable addresses;
     private final InstanceDirectory directory;
     private final InstanceAnnouncer announcer;
+    private final LocalVoters voters;
 
     InstanceWiring(NodeCore core, PeerTransport transport, AddressTable addresses, Instances local) {
         this.core = core;
@@ -44,11 +51,29 @@ final class InstanceWiring implements InstancePeers {
         transport.serve(
                 SERVICE,
                 (from, message) -> directory.respond(Bytes.wrap(message)).thenApply(Bytes::unsafeArray));
+        voters = new LocalVoters(core.host().memory().rollouts());
+        transport.serve(VOTE_SERVICE, (from, message) -> voters.respond(Bytes.wrap(message))
+                .thenApply(Bytes::unsafeArray));
+        core.threads().timer().scheduleWithFixedDelay(voters::expire, 5, 5, TimeUnit.SECONDS);
         core.threads().timer().scheduleWithFixedDelay(announcer::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     InstanceDirectory directory() {
         return directory;
+    }
+
+    LocalVoters voters() {
+        return voters;
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Set<String>>> listServing(InstanceScope scope) {
+        return directory.listOtherNodes(scope, ReadLevel.STALE);
+    }
+
+    @Override
+    public CompletableFuture<Bytes> callVoters(String node, Bytes request) {
+        return call(node, VOTE_SERVICE, request);
     }
 
     @Override
@@ -69,8 +94,12 @@ final class InstanceWiring implements InstancePeers {
 
     @Override
     public CompletableFuture<Bytes> call(String node, Bytes request) {
+        return call(node, SERVICE, request);
+    }
+
+    private CompletableFuture<Bytes> call(String node, int service, Bytes request) {
         return transport
-                .call(new MemberId(node), SERVICE, request.unsafeArray(), QUERY_TIMEOUT)
+                .call(new MemberId(node), service, request.unsafeArray(), QUERY_TIMEOUT)
                 .thenApply(Bytes::wrap);
     }
 

@@ -14,7 +14,6 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.server.api.HealthRoutes;
 import dev.attune.server.datadir.DataDirectory;
-import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.state.FullHeapRule;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.cluster.MemberHealth;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** What a node measures. Reads the disk, so it is not for an event loop. */
@@ -45,7 +45,7 @@ record NodeMetrics(
         Instances instances,
         DescriptorLimit connections,
         NotificationMetrics notifications,
-        LeaderTasks tasks) {
+        List<Consumer<MetricsText>> others) {
     /** Tokens that live no longer are meant to end: those of logins, and the first administrator's. */
     private static final long SHORT_LIVED_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -72,7 +72,7 @@ record NodeMetrics(
         notifications.write(out);
         keyStatuses(out);
         tuning.writeTo(out);
-        tasks.writeTo(out);
+        others.forEach(each -> each.accept(out));
         return out.toString();
     }
 

@@ -48,6 +48,7 @@ import dev.attune.services.publish.PublishRoutes;
 import dev.attune.services.retention.ReleaseRetention;
 import dev.attune.services.rollouts.ParticipantRoutes;
 import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.rollouts.Voters;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsRoutes;
 import dev.attune.services.settings.SettingsService;
@@ -151,12 +152,7 @@ final class ServiceWiring {
 
     /** Mounts the routes that deliver configuration and events to clients over HTTP. */
     static SubscriptionService mountSubscriptions(
-            RouteTable table,
-            NodeCore core,
-            Secrets secrets,
-            Instances instances,
-            RolloutParts rollouts,
-            FileService files) {
+            RouteTable table, NodeCore core, Secrets secrets, Instances instances, Voters voters, FileService files) {
         SubscriptionService subscriptions = new GatedSubscriptions(
                 new SharedSubscriptions(
                         core.keyspace(),
@@ -166,7 +162,7 @@ final class ServiceWiring {
                 core::findClientRefusal);
         new EventRoutes(new Notices(core.keyspace())).mount(table);
         new SseRoutes(subscriptions, instances::follows).mount(table);
-        new ParticipantRoutes(subscriptions, instances, rollouts.voters()).mount(table);
+        new ParticipantRoutes(subscriptions, instances, voters).mount(table);
         new EffectiveRoutes(subscriptions, files).mount(table);
         return subscriptions;
     }

@@ -5,6 +5,7 @@ import dev.attune.autopilot.signals.IngestResult;
 import dev.attune.autopilot.signals.SignalBatch;
 import dev.attune.autopilot.signals.SignalOrigin;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.http.WorkerPool;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.RequestMemory;
@@ -259,7 +260,9 @@ final class ServerSession implements ClientFrame.Handler {
     private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame) {
         PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
-        Supplier<PublishResult> publish = () -> publisher.publish(principal, frame.file(), frame.text(), options);
+        Supplier<PublishResult> publish = () -> publisher
+                .publish(principal, frame.file(), frame.text(), options)
+                .awaitEnd();
         if (frameBytes > MemoryPool.SMALL_BYTES) return onWorker(publish);
         return runOn(planner, () -> publisher.tryPublish(principal, frame.file(), frame.text(), options))
                 .thenCompose(commit -> commit)
@@ -275,7 +278,8 @@ final class ServerSession implements ClientFrame.Handler {
                                 principal,
                                 frame.file(),
                                 frame.release(),
-                                new WriteOptions(frame.message(), frame.base())))
+                                new WriteOptions(frame.message(), frame.base()))
+                        .awaitEnd())
                 .thenApply(done -> released(frame.id(), done)));
     }
 
@@ -431,7 +435,8 @@ final class ServerSession implements ClientFrame.Handler {
             SessionInstance one = new SessionInstance(spec, entry, waiting, observes);
             present.put(frame.id(), one);
             boolean knowsRestarts = SessionProtocol.hasRestarts(socket.subProtocol());
-            Runnable start = () -> one.start(wanted, feed, voters, knowsRestarts);
+            boolean knowsDryRuns = SessionProtocol.SUBPROTOCOL_DRY_RUNS.equals(socket.subProtocol());
+            Runnable start = () -> one.start(wanted, feed, knowsDryRuns ? voters.withDryRuns() : voters, knowsRestarts);
             if (throttle.admit(one, frame.resumeAfterRevision() > 0, () -> loop.runOnContext(go -> start.run())))
                 start.run();
         });
@@ -532,6 +537,7 @@ final class ServerSession implements ClientFrame.Handler {
     }
 
     private <T> CompletableFuture<T> onWorker(Supplier<T> call) {
+        if (services.workers() instanceof WorkerPool pool) pool.requireRoom();
         return runOn(services.workers(), call);
     }
 

@@ -53,7 +53,7 @@ public final class NodeThreads implements AutoCloseable {
     }
 
     /** Returns the threads on which sessions and compatibility APIs call the blocking services. */
-    public Executor requests() {
+    public WorkerPool requests() {
         return requests;
     }
 

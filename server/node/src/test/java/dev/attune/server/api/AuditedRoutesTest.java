@@ -154,6 +154,7 @@ final class AuditedRoutesTest {
             "backtestPolicies",
             "compareSource",
             "dryRunSource",
+            "voteOnSource",
             "checkImport",
             "checkFile");
 
@@ -218,6 +219,7 @@ final class AuditedRoutesTest {
         String source = "/api/v1/envs/applied/sources/git";
         String files = "[{\"path\":\"a/default/a.txt\",\"origin\":\"a\",\"base64\":\"YQ==\"}]";
         as.done("POST", source + "/compare", "{\"files\":" + files + "}");
+        as.done("POST", source + "/vote", "{\"release\":false,\"changes\":[" + files + "]}");
         as.done("POST", source + "/dry-run", "{\"release\":true,\"changes\":[" + files + "]}");
         as.done(
                 "POST",

@@ -8,6 +8,7 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Directive;
 import dev.attune.services.subscribe.EffectiveFiles;
+import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionMessage;
 import dev.attune.services.subscribe.SubscriptionService;
@@ -100,6 +101,14 @@ final class ScriptedSubscriptions implements SubscriptionService {
     }
 
     private final class Running implements Subscription {
+        @Override
+        public void propose(Directive directive, ProposedWrite proposal, Runnable unaffected) {
+            throw new UnsupportedOperationException("no vote is scripted");
+        }
+
+        @Override
+        public void withdraw(long number) {}
+
         private final SubscriptionSink sink;
         private boolean behind;
 

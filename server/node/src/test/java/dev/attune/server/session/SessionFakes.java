@@ -6,6 +6,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Directive;
 import dev.attune.services.subscribe.EffectiveFiles;
+import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.subscribe.SubscriptionMessage;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.services.subscribe.SubscriptionSink;
@@ -36,6 +37,12 @@ final class SessionFakes {
     };
 
     private static final class Nothing implements SubscriptionService.Subscription {
+        @Override
+        public void propose(Directive directive, ProposedWrite proposal, Runnable unaffected) {}
+
+        @Override
+        public void withdraw(long number) {}
+
         @Override
         public void resume() {}
 

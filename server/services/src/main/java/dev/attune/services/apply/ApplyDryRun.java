@@ -67,6 +67,11 @@ final class ApplyDryRun {
         return new DryRunResponse(valid, problems);
     }
 
+    /** Returns what the valid files would store. */
+    List<Operation> listWrites() {
+        return keyspace.listPuts();
+    }
+
     private void check(List<DesiredFile> change, EnvironmentSettings rules) {
         List<PreparedFile> files = new ArrayList<>();
         for (DesiredFile desired : change) {

@@ -11,6 +11,7 @@ import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -47,10 +48,14 @@ public final class ApplyRoutes implements Routes {
         table.add(post("/dry-run", "dryRunSource", DryRunRequest.class, service::dryRun)
                 .returns(200, DryRunResponse.class)
                 .summary("Validates a series of changes, each as if the earlier ones were released. Changes nothing."));
+        table.add(post("/vote", "voteOnSource", DryRunRequest.class, service::vote)
+                .returns(200, VoteResponse.class)
+                .summary("Asks the running instances to validate the result of a series of changes. Changes nothing."));
         table.add(
                 DeliveryStatus.declareOn(
                                 post("/changes", "submitSourceChange", SourceChangeRequest.class, service::submit))
                         .returns(200, SourceChange.class)
+                        .returns(202, SourceChange.class)
                         .summary(
                                 "Submits files and their settings as one change, or returns the same change if it is waiting."));
         table.add(post("", "updateSource", SourceUpdate.class, service::update)

@@ -14,10 +14,12 @@ import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
@@ -31,6 +33,7 @@ import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
@@ -141,11 +144,29 @@ public final class ApplyService {
             request.changes()
                     .forEach(change -> change.forEach(each -> caller.require(source.file(each.path()), Verb.RELEASE)));
         }
+        return startDryRun(caller, source, request, catchUp(source)).run(request.changes());
+    }
+
+    /** Returns what the running instances say about the valid files of a series of changes. They run only checks without side effects. */
+    public VoteResponse vote(Principal caller, SourceRef source, DryRunRequest request) {
+        caller.require(List.of(Verb.EDIT), source.environment(), "", "");
+        request.changes().forEach(each -> requireCount(each, Change.FILES_MAX));
+        EnvironmentSettings rules = settings.environment(caller, source.environment());
+        if (rules.delivery().strategyAt(store.compatibilityLevel()) == WriteStrategy.IMMEDIATE)
+            return DryRunVote.unchecked("the environment's strategy is immediate")
+                    .toResponse();
         ReadLevel level = catchUp(source);
+        ApplyDryRun dryRun = startDryRun(caller, source, request, level);
+        dryRun.run(request.changes());
+        return pipeline.voteOnDryRun(source.environment(), dryRun.listWrites(), Math.max(1, level.minRevision()))
+                .toResponse();
+    }
+
+    private ApplyDryRun startDryRun(Principal caller, SourceRef source, DryRunRequest request, ReadLevel level) {
         FilePreparer preparer =
                 new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from());
         DryRunKeyspace dry = new DryRunKeyspace(keyspace, level);
-        return new ApplyDryRun(dry, pipelines.apply(dry), audit, preparer, caller, source).run(request.changes());
+        return new ApplyDryRun(dry, pipelines.apply(dry), audit, preparer, caller, source);
     }
 
     /** Submits these files and their settings as one change. Settings that concern no release are stored afterwards. Idempotent while the change waits. */

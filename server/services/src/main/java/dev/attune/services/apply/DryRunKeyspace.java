@@ -68,6 +68,12 @@ final class DryRunKeyspace implements Keyspace {
         return completedFuture(CommandResult.ok(revision, new OperationResult.Txn(true, List.of())));
     }
 
+    synchronized List<Operation> listPuts() {
+        return written.values().stream()
+                .<Operation>map(each -> Operation.Put.of(each.key(), each.value()))
+                .toList();
+    }
+
     @Override
     public CompletableFuture<CommandResult> read(Operation operation, ReadLevel ignored) {
         return store.read(operation, level)

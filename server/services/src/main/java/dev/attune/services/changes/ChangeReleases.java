@@ -30,8 +30,10 @@ import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DeliveryStatus;
+import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.rollouts.RolloutRequest;
@@ -154,25 +156,17 @@ final class ChangeReleases {
     }
 
     private Delivered<Change> deliver(Supplier<Held> change, String who) {
-        Committed committed = transactions.run(view -> commitRelease(view, change.get(), who));
-        RolloutId rollout = committed.rollout;
-        if (rollout == null) return Delivered.atOnce(committed.change);
-        DeliveryStatus status = pipeline.awaitOutcome(rollout);
-        return new Delivered<>(
-                stored.held(rollout.environment(), committed.change.id()).change(), status);
+        return transactions.run(view -> commitRelease(view, change.get(), who));
     }
 
-    private record Committed(Change change, @Nullable RolloutId rollout) {}
-
-    private Committed commitRelease(StoreView view, Held held, String who) {
+    private Delivered<Change> commitRelease(StoreView view, Held held, String who) {
         held.requireReleasable(clock.millis());
         List<Bytes> texts = stored.texts(held.environment(), held.change());
-        Batch batch = toBatch(held, texts, who);
-        PlannedWrites planned = pipeline.planDelivery(
-                view, pipeline.admit(view, batch), null, held.change().id());
-        Change next = ChangeFlow.released(held.change(), toResults(planned));
-        List<Operation> writes = new ArrayList<>(planned.operations());
-        RolloutId rollout = planned.rollout();
+        PreparedWrite prepared = pipeline.prepareDelivery(
+                view, toBatch(held, texts, who), null, held.change().id());
+        Change next = ChangeFlow.released(held.change(), toResults(prepared.writes()));
+        List<Operation> writes = new ArrayList<>();
+        RolloutId rollout = prepared.writes().rollout();
         if (rollout != null) {
             requireRoomForSettings(held);
             writes.addAll(begun(held, who, rollout.number()));
@@ -182,8 +176,21 @@ final class ChangeReleases {
             writes.add(audit.record(who, "change.release", name(held), next.message()));
             writes.addAll(auditFiles(who, held.environment(), next));
         }
-        commit(view, held, planned, writes);
-        return new Committed(next, rollout);
+        DeliveryStatus status = prepared.commit(
+                view,
+                held.unchanged(),
+                writes,
+                reason -> held.next(held.flow().missed(held.change(), "refused: " + reason)));
+        DeliveryStatus.Open open = status.open();
+        return new Delivered<>(
+                open == null ? next : ChangeFlow.takenOver(next, open.rollout().number()), status);
+    }
+
+    /** Returns what the running instances say about an open change. */
+    DryRunVote voteOnDryRun(Held held) {
+        List<Bytes> texts = stored.texts(held.environment(), held.change());
+        List<FileEdit> edits = pipeline.rebase(items(held.environment(), held.change(), texts));
+        return pipeline.voteOnDryRun(new Batch(edits, draft(held.change(), "check"), Clearance.FULL));
     }
 
     /** A rollout writes the settings when it commits, which is too late to refuse them. */

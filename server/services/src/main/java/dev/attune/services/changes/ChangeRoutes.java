@@ -5,6 +5,7 @@ import static dev.attune.api.ApiValues.orEmpty;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.changes.ChangeComment;
 import dev.attune.api.changes.ChangeDetails;
 import dev.attune.api.changes.ChangeInfo;
@@ -145,8 +146,13 @@ public final class ChangeRoutes implements Routes {
                 .query("message", "the reason for an emergency release")
                 .needs(Verb.RELEASE)
                 .returns(200, ChangeInfo.class)
+                .returns(202, ChangeInfo.class)
                 .summary(
                         "Releases every edit by the default strategy, or starts the planned rollout if there is one."));
+        table.add(Route.get(CHANGE + "/vote", Permission.READ, "voteOnChange", this::vote)
+                .needs(Verb.READ)
+                .returns(200, VoteResponse.class)
+                .summary("Asks the running instances to validate an open change. Publishes nothing."));
         table.add(Route.post(CHANGE + "/rollout", Permission.PUBLISH, "rollOutChange", this::rollOut)
                 .needs(Verb.RELEASE)
                 .accepts(StartRolloutRequest.class)
@@ -234,6 +240,13 @@ public final class ChangeRoutes implements Routes {
                         request.principal(), environment(request), id(request), FileRequests.message(request))
                 : changes.release(request.principal(), environment(request), id(request));
         return released.map(ChangeJson::of).toReply();
+    }
+
+    private Reply vote(Request request) {
+        return Reply.json(
+                200,
+                changes.voteOnDryRun(request.principal(), environment(request), id(request))
+                        .toResponse());
     }
 
     private Reply rollOut(Request request) {

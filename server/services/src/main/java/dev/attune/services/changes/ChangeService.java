@@ -27,6 +27,7 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
@@ -400,6 +401,14 @@ public final class ChangeService {
             String action,
             BiFunction<ChangeFlow, Change, Change> step) {
         return stored.step(held(caller, verb, environment, id), caller.name(), action, step);
+    }
+
+    /** Returns what the running instances say about an open change. They run only checks without side effects. */
+    public DryRunVote voteOnDryRun(Principal caller, String environment, String id) {
+        Held held = held(caller, Verb.READ, environment, id);
+        if (!held.change().state().isOpen())
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Change " + id + " is not open.");
+        return releases.voteOnDryRun(held);
     }
 
     /** Starts the planned rollout of a change. Without one, delivers every edit by the default strategy of the environment. */

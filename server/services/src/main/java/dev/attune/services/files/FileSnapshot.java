@@ -17,6 +17,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,30 @@ public record FileSnapshot(
             throw new AttuneException(
                     ErrorCode.CONFLICT, "The settings of " + file + " were modified after the change was made.");
         return with(edit.after(), requestedType);
+    }
+
+    /**
+     * Returns the snapshot as if the rollout that locks the file had ended.
+     *
+     * @param undone whether the file is back at its earlier release, or keeps the current one
+     */
+    public FileSnapshot withoutLock(boolean undone) {
+        Pointer locked = pointer.orElseThrow();
+        long former = Objects.requireNonNull(locked.hold()).former();
+        Pointer free = undone
+                ? locked.returnTo(
+                        former, former == 0 ? "" : readRelease(former).release().sha256())
+                : locked.withHold(null);
+        return new FileSnapshot(
+                view,
+                cache,
+                file,
+                Optional.of(free),
+                settings,
+                settingsRevision,
+                environment,
+                environmentRevision,
+                requestedType);
     }
 
     public FileSnapshot withRequestedType(@Nullable String type) {

@@ -53,6 +53,15 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
                 .toList();
     }
 
+    /** Returns the applications that have instances on a node. */
+    Set<String> listApplications(String node) {
+        return summaries.stream()
+                .filter(each -> InstanceSummary.parseNode(each.key()).equals(node)
+                        && InstanceSummary.decode(each.value()).instances() > 0)
+                .map(each -> InstanceScope.parse(each.key()).application())
+                .collect(Collectors.toSet());
+    }
+
     boolean holdsLease(String node) {
         return leaseHolders.contains(node);
     }

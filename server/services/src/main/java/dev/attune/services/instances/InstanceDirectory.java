@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -100,6 +101,23 @@ public final class InstanceDirectory {
     /** Returns the instances of this node. */
     public Instances local() {
         return local;
+    }
+
+    /**
+     * Returns the other nodes that may serve instances of a scope, each with the applications that it has announced. The announcement of
+     * an instance that has just connected can be missing. A read replica may be far away, so it is listed only with an announcement.
+     */
+    public CompletableFuture<Map<String, Set<String>>> listOtherNodes(InstanceScope scope, ReadLevel level) {
+        Map<String, Boolean> others = peers.listOthers();
+        if (others.isEmpty()) return completedFuture(Map.of());
+        return AnnouncedNodes.read(keyspace, scope, level).thenApply(announced -> {
+            Map<String, Set<String>> nodes = new TreeMap<>();
+            others.forEach((node, replica) -> {
+                Set<String> applications = announced.listApplications(node);
+                if (announced.holdsLease(node) && !(replica && applications.isEmpty())) nodes.put(node, applications);
+            });
+            return nodes;
+        });
     }
 
     /** Returns the instances of an application on all nodes. */

@@ -4,6 +4,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
@@ -57,9 +58,11 @@ final class BatchPlanner {
         this.validator = validator;
     }
 
-    Plan plan(StoreView view, FileSnapshot.SettingsCache cache) {
+    /** @param replaced the rollouts that the batch ends, whose locks do not count */
+    Plan plan(StoreView view, FileSnapshot.SettingsCache cache, Set<Long> replaced) {
         RequestMemory.announce(batch.edits().size() * FILE_BYTES);
-        for (FileEdit each : batch.edits()) add(each, FileSnapshot.read(view, cache, each.file()));
+        for (FileEdit each : batch.edits())
+            add(each, unlock(each, FileSnapshot.read(view, cache, each.file()), replaced));
         validateAll(new Importers(view, pending.contents()));
 
         List<Plan.PlannedEdit> valid = new ArrayList<>();
@@ -73,6 +76,15 @@ final class BatchPlanner {
                 valid,
                 invalid.isEmpty() ? validator.checkTogether(List.copyOf(edits.values())) : List.of(),
                 invalid);
+    }
+
+    /** An edit of keys must not keep the values of a write that is reported as rolled back, unless its author has named that base. */
+    private static FileSnapshot unlock(FileEdit edit, FileSnapshot stored, Set<Long> replaced) {
+        if (stored.pointer()
+                .map(Pointer::hold)
+                .filter(lock -> replaced.contains(lock.rollout()))
+                .isEmpty()) return stored;
+        return stored.withoutLock(edit instanceof FileEdit.EditKeys && edit.base() == ReleaseMetadata.ANY_BASE);
     }
 
     private void add(FileEdit edit, FileSnapshot stored) {

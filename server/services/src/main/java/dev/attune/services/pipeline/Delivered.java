@@ -17,6 +17,6 @@ public record Delivered<T>(T result, DeliveryStatus status) {
 
     /** Returns a response with the result as its body. */
     public Reply toReply() {
-        return status.addTo(Reply.json(200, result));
+        return status.addTo(Reply.json(status.toHttpStatus(200), result));
     }
 }

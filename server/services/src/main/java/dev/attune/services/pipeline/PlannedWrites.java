@@ -5,6 +5,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutId;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +25,26 @@ public record PlannedWrites(
         List<Operation> operations,
         Map<Coordinate, AttuneException> failures,
         @Nullable RolloutId rollout) {
-    /** Returns these writes together with those that start their rollout. */
-    public PlannedWrites withRollout(RolloutId id, Compare condition, List<Operation> records) {
+    /** Returns these writes together with others. */
+    public PlannedWrites with(List<Compare> moreConditions, List<Operation> moreOperations) {
         return new PlannedWrites(
                 moves,
-                Stream.concat(conditions.stream(), Stream.of(condition)).toList(),
-                Stream.concat(operations.stream(), records.stream()).toList(),
+                Stream.concat(conditions.stream(), moreConditions.stream()).toList(),
+                Stream.concat(operations.stream(), moreOperations.stream()).toList(),
                 failures,
-                id);
+                rollout);
+    }
+
+    public PlannedWrites byRollout(RolloutId id) {
+        return new PlannedWrites(moves, conditions, operations, failures, id);
+    }
+
+    /** Returns the files that get another release. */
+    public List<FileMove> listMoves() {
+        return moves.stream()
+                .filter(each -> each.after() != each.before())
+                .map(each -> new FileMove(each.file(), each.before(), each.after()))
+                .toList();
     }
 
     /** What becomes of one file, whose current release is {@code before}. The number 0 means that the file does not exist. */

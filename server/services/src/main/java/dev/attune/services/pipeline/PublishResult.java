@@ -30,8 +30,9 @@ public record PublishResult(
         unresolved = Collections.unmodifiableSet(new TreeSet<>(unresolved));
     }
 
-    PublishResult with(DeliveryStatus status) {
-        return new PublishResult(made, created, Math.max(revision, status.revision()), unresolved, tuned, status);
+    /** Returns this result once it is final; see {@link DeliveryStatus#awaitEnd}. */
+    public PublishResult awaitEnd() {
+        return new PublishResult(made, created, revision, unresolved, tuned, delivery.awaitEnd());
     }
 
     /** Returns the release of an edit that has a content. */

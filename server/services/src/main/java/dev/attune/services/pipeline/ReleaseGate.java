@@ -199,7 +199,17 @@ public final class ReleaseGate {
             return plan.files().stream().map(Plan.PlannedEdit::snapshot).toList();
         }
 
-        boolean allowsVote() {
+        Plan unwrap() {
+            return plan;
+        }
+
+        /** See {@link Plan#describeTunedKeys}. */
+        public String describeTunedKeys() {
+            return plan.describeTunedKeys();
+        }
+
+        /** Returns whether all edits change what every instance gets, unlike those of canary rules. */
+        public boolean allowsVote() {
             return plan.batch().edits().stream().allMatch(FileEdit::changesValuesForAll);
         }
 

@@ -6,13 +6,11 @@ import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.WriteStrategy;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
-import dev.attune.rollout.record.RolloutId;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
@@ -29,10 +27,11 @@ import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,18 +47,15 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Gate.</b> {@link ReleaseGate} checks freezes, approvals and rollout policies. Only its result can be turned into writes, so the
  *       compiler enforces the order.
  *   <li><b>Delivery.</b> The writes are committed in one transaction: by {@link #write} with an audit record, or by a change, a rollout or a
- *       tuning policy with its own records. If instances must vote first, that transaction only stores the releases and starts a rollout,
- *       and the caller waits for its outcome.
+ *       tuning policy with its own records. {@link InstanceDelivery} asks the instances before that, and waits for their reports after it.
  * </ol>
  *
  * <p>The first two steps only read, so a dry run is the same code without the third. Nothing is locked. The transaction compares the revisions
- * that the plan depends on, and {@link Transactions} repeats all three steps if another writer was faster. While instances vote on
- * a file, its next writer waits, and then plans again. Thread-safe; blocks.
+ * that the plan depends on, and {@link Transactions} repeats all three steps if another writer was faster. While the outcome of
+ * a write is open, the next writer of its file waits, and then plans again. An urgent write does not wait. Thread-safe; blocks.
  */
 public final class WritePipeline {
     private static final int SMALL_BATCH_FILES = 40;
-    // With a vote and its outcome after it, a response still comes within the ten seconds that the command line allows.
-    private static final long QUEUE_MILLIS = 4_000;
 
     private final KeyspaceClient store;
     private final Transactions transactions;
@@ -68,7 +64,7 @@ public final class WritePipeline {
     private final DeclaredValues declared;
     private final EditValidator validator;
     private final ReleaseGate gate;
-    private final RolloutDelivery rollouts;
+    private final InstanceDelivery delivery;
     private final FileSnapshot.SettingsCache settingsCache = new FileSnapshot.SettingsCache();
 
     public WritePipeline(
@@ -77,8 +73,8 @@ public final class WritePipeline {
             Secrets secrets,
             PolicyFiles policies,
             ContentChecker checker,
-            RolloutDelivery rollouts) {
-        this.rollouts = rollouts;
+            InstanceDelivery delivery) {
+        this.delivery = delivery;
         this.store = store;
         this.transactions = new Transactions(store);
         this.audit = audit;
@@ -91,77 +87,86 @@ public final class WritePipeline {
     /**
      * Applies one edit for all instances. The call is idempotent: a content that is already current makes no release.
      *
-     * @param attached further writes, which are skipped if the file does not change. They share its transaction unless instances vote
+     * @param attached further writes, which are skipped if the file does not change. They share its transaction
      * @param strategy null for the default of the environment
      */
     public PublishResult write(
             FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        Committed committed = transactions.runOptimistically(
-                view -> toCommit(view, edit, metadata, attached, strategy).runIn(view));
-        if (committed.rollout == null) return committed.result;
-        DeliveryStatus status = awaitOutcome(committed.rollout);
-        if (!attached.isEmpty()) store.run(new Operation.Txn(List.of(), attached, List.of()));
-        return committed.result.with(status);
+        return transactions.runOptimistically(view -> {
+            SingleWrite write = planOne(view, edit, metadata, attached, strategy);
+            return write.prepared.committer() == null
+                    ? write.toCommit().runIn(view)
+                    : write.result.apply(write.prepared.commit(view, List.of(), write.records));
+        });
     }
 
     /** Makes the first attempt of {@link #write}, unless instances must vote; see {@link Transactions#tryWithoutWaiting}. */
     public CompletableFuture<Optional<PublishResult>> tryWrite(
             FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        return transactions
-                .tryWithoutWaiting(view -> toCommit(view, edit, metadata, attached, strategy))
-                .thenApply(done -> done.map(Committed::result));
+        return transactions.tryWithoutWaiting(
+                view -> planOne(view, edit, metadata, attached, strategy).toCommit());
     }
 
-    private record Committed(PublishResult result, @Nullable RolloutId rollout) {}
+    /** The write of one edit, and the records that share its transaction. */
+    private record SingleWrite(
+            PreparedWrite prepared, List<Operation> records, Function<DeliveryStatus, PublishResult> result) {
+        /** Only for a write that involves no instance. */
+        Transactions.Commit<PublishResult> toCommit() {
+            PlannedWrites all = prepared.writes().with(List.of(), records);
+            return new Transactions.Commit<>(
+                    all.conditions(),
+                    all.operations(),
+                    revision -> result.apply(prepared.unasked().at(revision)));
+        }
+    }
 
-    private Transactions.Commit<Committed> toCommit(
+    private SingleWrite planOne(
             StoreView view,
             FileEdit edit,
             ReleaseMetadata metadata,
             List<Operation> attached,
             @Nullable WriteStrategy strategy) {
         Batch batch = Batch.ofOne(edit, metadata, strategy == null ? Clearance.NONE : Clearance.ROLLOUT);
-        Plan plan = plan(view, batch).requireValid();
-        ReleaseGate.AdmittedPlan admitted = awaitTurn(view, gate.admit(plan));
-        PlannedWrites writes = planDelivery(view, admitted, strategy, "");
-        if (writes.rollout() != null) view.beforeWaiting();
-        FilePlan move = writes.moves().get(0).plan();
-        List<Operation> operations = new ArrayList<>(writes.operations());
+        PreparedWrite prepared = prepareDelivery(view, batch, strategy, "");
+        FilePlan move = prepared.writes().moves().get(0).plan();
+        List<Operation> records = new ArrayList<>();
         if (move instanceof FilePlan.Unchanged) {
             view.requireCurrent();
         } else {
-            String author = batch.metadata().author();
-            operations.add(audit.record(
-                    author,
-                    edit.auditAction(),
-                    edit.auditTarget(),
-                    batch.metadata().message()));
+            records.add(audit.record(metadata.author(), edit.auditAction(), edit.auditTarget(), metadata.message()));
             if (strategy != null)
-                admitted.describePolicy()
-                        .ifPresent(policy -> operations.add(audit.record(
-                                author,
+                prepared.plan()
+                        .describePolicy()
+                        .ifPresent(policy -> records.add(audit.record(
+                                metadata.author(),
                                 "policy.override",
                                 edit.auditTarget(),
                                 "strategy " + strategy.word() + " overrides " + policy)));
-            if (writes.rollout() == null) operations.addAll(attached);
+            records.addAll(attached);
         }
-        LongFunction<PublishResult> result = describe(plan.files().get(0), move);
-        return new Transactions.Commit<>(
-                writes.conditions(), operations, revision -> new Committed(result.apply(revision), writes.rollout()));
+        return new SingleWrite(prepared, records, describe(prepared.plan(), move));
     }
 
     /** Reads what the result needs before the commit, after which the attempt must not be repeated. */
-    private static LongFunction<PublishResult> describe(Plan.PlannedEdit file, FilePlan move) {
+    private static Function<DeliveryStatus, PublishResult> describe(ReleaseGate.AdmittedPlan plan, FilePlan move) {
+        Plan.PlannedEdit file = plan.unwrap().files().get(0);
         List<TunedKey> tuned = file.resolved().tuning().kept();
         if (move instanceof FilePlan.Publish made) {
             Set<String> unresolved = ReferenceBinder.findUnresolved(file.snapshot(), made.open());
-            return revision ->
-                    new PublishResult(made.at(revision), true, revision, unresolved, tuned, DeliveryStatus.NONE);
+            // Instances that accept a placeholder have resolved it.
+            return status -> new PublishResult(
+                    made.at(status.revision()),
+                    true,
+                    status.revision(),
+                    Objects.requireNonNullElse(status.votes(), 0) > 0 ? Set.of() : unresolved,
+                    tuned,
+                    status);
         }
-        Release current = move instanceof FilePlan.Unchanged same
-                ? file.snapshot().readRelease(same.release()).release()
-                : null;
-        return revision -> new PublishResult(current, false, revision, Set.of(), tuned, DeliveryStatus.NONE);
+        if (!(move instanceof FilePlan.Unchanged same))
+            return status -> new PublishResult(null, false, status.revision(), Set.of(), tuned, status);
+        Release current = file.snapshot().readRelease(same.release()).release();
+        return status -> new PublishResult(
+                current, false, status.revision(), Set.of(), tuned, DeliveryStatus.NONE.at(status.revision()));
     }
 
     /** Plans a batch and passes it through the gate, for a caller that delivers it with {@link StoreView#commit}. */
@@ -174,35 +179,41 @@ public final class WritePipeline {
         return gate.admit(plan(view, batch).requireValid());
     }
 
-    /** If another ordinary write is being delivered to one of the files, waits for it and ends this attempt. */
     private ReleaseGate.AdmittedPlan awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        for (long number : plan.findRunningRollouts()) {
-            view.beforeWaiting();
-            RolloutId running = new RolloutId(plan.files().get(0).file().environment(), number);
-            if (rollouts.awaitWrite(running, QUEUE_MILLIS - view.elapsedMillis())) throw view.outdated();
-        }
+        if (!plan.files().isEmpty()) delivery.awaitTurn(view, plan);
         return plan;
     }
 
     /**
-     * Returns the writes that deliver a plan. If they start a rollout, call {@link #awaitOutcome} after the commit.
+     * Plans a batch, passes it through the gate, and prepares its delivery. The caller then commits it with its own records.
      *
      * @param strategy null for the default of the environment
      * @param change the id of the change whose edits these are; empty for none
      */
-    public PlannedWrites planDelivery(
-            StoreView view, ReleaseGate.AdmittedPlan plan, @Nullable WriteStrategy strategy, String change) {
+    public PreparedWrite prepareDelivery(StoreView view, Batch batch, @Nullable WriteStrategy strategy, String change) {
+        ReleaseGate.AdmittedPlan plan = admitWithoutWaiting(view, batch);
         WriteStrategy chosen = strategy != null
                 ? strategy
                 : plan.files().get(0).environment().delivery().strategyAt(compatibilityLevel());
-        if (chosen == WriteStrategy.IMMEDIATE || !plan.allowsVote()) return plan.toWrites();
-        return rollouts.plan(view, plan, chosen, change).orElseGet(plan::toWrites);
+        InstanceDelivery.Order order = new InstanceDelivery.Order(plan, chosen, change, Set.of());
+        Set<Long> replaced = order.isUrgent() ? delivery.findWritesInFlight(view, plan) : Set.of();
+        if (replaced.isEmpty()) return delivery.prepare(view, order);
+        ReleaseGate.AdmittedPlan unlocked =
+                gate.admit(plan(view, batch, replaced).requireValid());
+        return delivery.prepare(view, new InstanceDelivery.Order(unlocked, chosen, change, replaced));
     }
 
-    /** Waits for the instances; see {@link RolloutDelivery#awaitOutcome}. */
-    public DeliveryStatus awaitOutcome(RolloutId rollout) {
-        RequestMemory.releaseBeforeWait();
-        return rollouts.awaitOutcome(rollout);
+    /** Asks the instances about a batch, and publishes nothing. */
+    public DryRunVote voteOnDryRun(Batch batch) {
+        return transactions.run(view -> voteOnDryRun(
+                batch.edits().get(0).file().environment(),
+                admit(view, batch).toWrites().operations(),
+                view.revision()));
+    }
+
+    /** Asks the instances about writes that were planned at this revision and will not be committed. */
+    public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
+        return delivery.voteOnDryRun(environment, writes, revision);
     }
 
     /** Returns the writes of a batch on the newest state, for a dry run or a caller that does not retry. */
@@ -282,7 +293,11 @@ public final class WritePipeline {
     }
 
     private Plan plan(StoreView view, Batch batch) {
+        return plan(view, batch, Set.of());
+    }
+
+    private Plan plan(StoreView view, Batch batch, Set<Long> replaced) {
         store.requireFeatureIf(batch.edits().size() > SMALL_BATCH_FILES, ClusterFeature.LARGE_CHANGES);
-        return new BatchPlanner(batch, parser, declared, validator).plan(view, settingsCache);
+        return new BatchPlanner(batch, parser, declared, validator).plan(view, settingsCache, replaced);
     }
 }

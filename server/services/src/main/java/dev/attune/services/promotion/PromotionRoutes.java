@@ -38,6 +38,7 @@ public final class PromotionRoutes implements Routes {
                 .needs(Verb.EDIT)
                 .accepts(PromoteRequest.class)
                 .returns(200, PromoteResponse.class)
+                .returns(202, PromoteResponse.class)
                 .summary("Copies files or keys from another environment as one change, or only plans that."));
     }
 

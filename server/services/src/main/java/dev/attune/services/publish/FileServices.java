@@ -6,7 +6,7 @@ import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.pipeline.RolloutDelivery;
+import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
@@ -29,7 +29,7 @@ public record FileServices(
             Secrets secrets,
             PolicyTexts texts,
             InstanceReader instances,
-            RolloutDelivery rollouts) {
+            InstanceDelivery rollouts) {
         KeyspaceClient store = new KeyspaceClient(keyspace);
         Audit audit = new Audit(clock);
         PolicyCache policyCache = new PolicyCache(store, texts);
@@ -55,7 +55,7 @@ public record FileServices(
     /** Creates services whose writes ask no instance. */
     public static FileServices create(
             Keyspace keyspace, Clock clock, Secrets secrets, PolicyTexts texts, InstanceReader instances) {
-        return create(keyspace, clock, secrets, texts, instances, RolloutDelivery.NONE);
+        return create(keyspace, clock, secrets, texts, instances, InstanceDelivery.NONE);
     }
 
     /** Creates the services without encryption keys and without connected instances. */

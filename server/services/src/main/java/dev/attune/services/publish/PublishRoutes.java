@@ -80,7 +80,7 @@ public final class PublishRoutes implements Routes {
                 .query("strategy", "checked, immediate or atomic; the default of the environment when absent");
     }
 
-    /** An atomic write returns 202 while the instances vote. */
+    /** A write returns 202 while its outcome is open. */
     private static Route publishing(Route route) {
         return WriteRequests.publishing(route).returns(202, PublishResponse.class);
     }
@@ -150,7 +150,7 @@ public final class PublishRoutes implements Routes {
         Optional<String> warning = publisher.checkDeletion(request.principal(), file, force);
         PublishResult done = publisher.delete(request.principal(), file, force, readOptions(request));
         return done.delivery()
-                .addTo(Reply.empty(done.delivery().isUndecided() ? 202 : 204)
+                .addTo(Reply.empty(done.delivery().toHttpStatus(204))
                         .revision(done.revision())
                         .warning(warning));
     }
@@ -167,7 +167,7 @@ public final class PublishRoutes implements Routes {
                 warning.orElse(null),
                 emptyToNull(done.unresolved()));
         int status = done.created() ? 201 : 200;
-        Reply reply = Reply.json(done.delivery().isUndecided() ? 202 : status, body)
+        Reply reply = Reply.json(done.delivery().toHttpStatus(status), body)
                 .header("ETag", FileRoutes.etag(done.release()))
                 .revision(done.revision());
         return done.delivery().addTo(reply);

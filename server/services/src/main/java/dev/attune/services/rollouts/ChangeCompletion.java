@@ -16,6 +16,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,15 +40,36 @@ final class ChangeCompletion {
         return reads.one(Change.key(next.environment(), id), ReadLevel.STALE).flatMap(stored -> part(next, stored));
     }
 
+    /**
+     * Plans what becomes of a change that was released with its write, now that this rollout takes the write over or records its rollback.
+     * The settings of the change wait for the outcome again.
+     */
+    static Optional<Transition.Part> planReopening(StoreView view, RolloutRecord rollout) {
+        String id = rollout.plan().change();
+        if (id.isEmpty()) return Optional.empty();
+        return view.get(Change.key(rollout.environment(), id)).map(stored -> {
+            Change releasing = ChangeFlow.takenOver(Change.decode(stored.value()), rollout.number());
+            Change next = rollout.phase().isEnd()
+                    ? ChangeFlow.returnedByRollout(releasing, rollout.number(), describe(rollout))
+                    : releasing;
+            List<Operation> writes = new ArrayList<>(SettingsEdit.planUndo(rollout.environment(), next.edits()));
+            writes.add(Operation.Put.of(stored.key(), next.encode()));
+            return new Transition.Part(List.of(Compare.modRevisionIs(stored.key(), stored.modRevision())), writes);
+        });
+    }
+
+    private static String describe(RolloutRecord ended) {
+        return ended.phase().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                + (ended.reason().isEmpty() ? "" : ": " + ended.reason());
+    }
+
     private static Optional<Transition.Part> part(RolloutRecord next, KeyValue stored) {
         Change change = Change.decode(stored.value());
         // Nothing that became of the change may keep the rollout from its end.
         if (change.state() != ChangeState.RELEASING) return Optional.empty();
-        String outcome = next.phase().name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                + (next.reason().isEmpty() ? "" : ": " + next.reason());
         Change after = next.phase() == Phase.COMMITTED
                 ? ChangeFlow.released(change, results(next, change))
-                : ChangeFlow.returnedByRollout(change, next.number(), outcome);
+                : ChangeFlow.returnedByRollout(change, next.number(), describe(next));
         Bytes key = stored.key();
         List<Operation> writes = new ArrayList<>();
         writes.add(Operation.Put.of(key, after.encode()));

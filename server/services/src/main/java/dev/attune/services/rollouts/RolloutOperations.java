@@ -155,7 +155,7 @@ public final class RolloutOperations {
         RolloutCounter counter = RolloutCounter.read(view, environment);
         long number = counter.next();
         PlannedWrites writes = plan.toWrites(queued ? ReleaseMetadata.WAITING : number);
-        List<FileMove> moves = listMoves(writes);
+        List<FileMove> moves = writes.listMoves();
         if (moves.isEmpty())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION, "Nothing to roll out: the texts are current already.");
@@ -176,13 +176,6 @@ public final class RolloutOperations {
         Operation.Txn txn = txn(record, writes, load, request.guards(), counter);
         view.commit(txn.compares(), txn.then());
         return record;
-    }
-
-    static List<FileMove> listMoves(PlannedWrites writes) {
-        return writes.moves().stream()
-                .filter(each -> each.after() != each.before())
-                .map(each -> new FileMove(each.file(), each.before(), each.after()))
-                .toList();
     }
 
     private static RolloutRequest chosen(RolloutRequest request, Optional<PolicyRollout> found) {

@@ -25,12 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits for a rollout on any node, by a watch of its record. Thread-safe; blocks. */
 final class RolloutWatcher {
-    private final Keyspace keyspace;
     private final KeyspaceClient store;
 
-    RolloutWatcher(Keyspace keyspace) {
-        this.keyspace = keyspace;
-        this.store = new KeyspaceClient(keyspace);
+    RolloutWatcher(KeyspaceClient store) {
+        this.store = store;
     }
 
     /**
@@ -40,21 +38,16 @@ final class RolloutWatcher {
      */
     record Observation(@Nullable RolloutRecord record, long revision) {}
 
-    /** Returns the newest state. */
-    Observation read(RolloutId id) {
-        return read(id, ReadLevel.LINEARIZABLE);
-    }
-
-    /** Returns the first state from {@code known} on that meets a condition or has ended, or the last state when the time is over. */
-    Observation await(RolloutId id, Observation known, Predicate<Phase> condition, long millis) {
+    /** Returns the first state that meets a condition or has ended, or the last state when the time is over. */
+    Observation await(RolloutId id, Predicate<Phase> condition, long millis) {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        Observation seen = known;
+        Observation seen = read(id, ReadLevel.LINEARIZABLE);
         while (seen.record != null && !seen.record.phase().isEnd() && !condition.test(seen.record.phase())) {
             long leftNanos = end - System.nanoTime();
             if (leftNanos <= 0) break;
             CompletableFuture<Boolean> moved = new CompletableFuture<>();
             WatchSpec changes = new WatchSpec(toRange(id), seen.revision + 1, false, true, true, false, 0);
-            Keyspace.Watch watch = keyspace.watch(changes, message -> {
+            Keyspace.Watch watch = store.watch(changes, message -> {
                 moved.complete(true);
                 return true;
             });

@@ -26,6 +26,11 @@ public interface Voters {
         return joined(spec, subscription);
     }
 
+    /** Returns the same voters for a client that understands the directive {@code DRY_RUN}. */
+    default Voters withDryRuns() {
+        return this;
+    }
+
     /** A subscription that takes part. */
     interface Seat {
         /** Queues its response to a directive. Returns false if there is no room, which the caller must report to the instance. */

@@ -68,6 +68,9 @@ final class ApplicationFollower {
     /** Whose files the state holds: the application itself and those it imports from. */
     private Set<String> applications = Set.of();
 
+    /** Further applications that proposals import from, which are loaded until no vote is owed. */
+    private final Set<String> proposedImports = new HashSet<>();
+
     private final Map<ViewKey, View> views = new LinkedHashMap<>();
     private final IdleViews idleViews = new IdleViews();
     private final Set<Subscriber> everyone = new LinkedHashSet<>();
@@ -156,10 +159,11 @@ final class ApplicationFollower {
                 || memory.responses().mayQueue(0, subscriber.refusedBytes, subscriber.wake);
     }
 
-    void direct(Subscriber subscriber, Directive directive) {
+    void direct(Subscriber subscriber, OwedDirective due) {
+        Directive directive = due.directive();
         lane.execute(() -> {
             if (subscriber.isClosed() || stopped) return;
-            subscriber.owed.merge(directive.rollout(), directive, (a, b) -> a.step() > b.step() ? a : b);
+            subscriber.owed.merge(directive.rollout(), due, OwedDirective::later);
             owed.add(subscriber);
             direct(subscriber);
             Keyspace.Watch source = watch;
@@ -180,13 +184,37 @@ final class ApplicationFollower {
         subscriber.serve(() -> subscriber
                 .owed
                 .values()
-                .removeIf(each -> each.revision() <= state.revision()
-                        && subscriber.tell(new SubscriptionMessage.Directed(
-                                each,
-                                each.kind() == Directive.Kind.PREPARE
-                                        ? view.afterSwitch(state, subscriber, each.rollout())
-                                        : null))));
+                .removeIf(each -> each.directive().revision() <= state.revision() && send(view, subscriber, each)));
         if (subscriber.owed.isEmpty()) owed.remove(subscriber);
+    }
+
+    /** Returns whether the directive is no longer owed. */
+    private boolean send(View view, Subscriber subscriber, OwedDirective due) {
+        Directive directive = due.directive();
+        ProposedWrite proposal = due.proposal();
+        if (proposal == null)
+            return subscriber.tell(new SubscriptionMessage.Directed(
+                    directive,
+                    directive.kind().carriesUpdate()
+                            ? view.afterSwitch(state, subscriber, directive.rollout())
+                            : null));
+        ProposedFiles files = new ProposedFiles(proposal, state, reader, applications);
+        Set<String> imported = files.listImports();
+        if (!applications.containsAll(imported)) {
+            proposedImports.addAll(imported);
+            if (!loading) reload();
+            return false;
+        }
+        Optional<SharedUpdate> update = view.afterProposal(files, subscriber);
+        if (update.isEmpty()) due.unaffected().run();
+        return update.isEmpty() || subscriber.tell(new SubscriptionMessage.Directed(directive, update.get()));
+    }
+
+    void withdraw(Subscriber subscriber, long number) {
+        lane.execute(() -> {
+            subscriber.owed.remove(number);
+            if (subscriber.owed.isEmpty()) owed.remove(subscriber);
+        });
     }
 
     private void directOwed() {
@@ -234,7 +262,10 @@ final class ApplicationFollower {
         loading = true;
         Set<Subscriber> batch = takeArrived();
         int asked = failures;
-        reader.load(state.applications(), state.held())
+        if (owed.isEmpty()) proposedImports.clear();
+        Set<String> wanted = state.applications();
+        wanted.addAll(proposedImports);
+        reader.load(wanted, state.held())
                 .thenApply(loaded -> {
                     loadedBytes = loaded.parsedBytes();
                     return loaded;

@@ -172,8 +172,12 @@ final class ApplicationReader {
     /** Parses a release into the cache. For a follower, a large release without imports is parsed only when it is needed. */
     Loaded parse(Coordinate file, Pointer pointer, StoredRelease stored) {
         long number = stored.release().number();
+        return parse(file, pointer, stored, () -> reread(file, pointer, number));
+    }
+
+    /** @param reload parses the release again after an eviction */
+    Loaded parse(Coordinate file, Pointer pointer, StoredRelease stored, Supplier<ParsedRelease> reload) {
         Bytes content = stored.release().text();
-        Supplier<ParsedRelease> reload = () -> reread(file, pointer, number);
         if (admit != null) return new Loaded(ParsedRelease.parseForRequest(file, pointer, stored), cache, reload);
         // The weight makes the follower run as large work, where it can read the release again without waiting.
         if (content.size() > LargeWork.BYTES

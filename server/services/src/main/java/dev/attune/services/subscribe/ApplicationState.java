@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,6 +172,13 @@ final class ApplicationState {
         return held;
     }
 
+    /** A file in one overlay. */
+    record Address(FileName name, String cluster) {
+        static Address of(Coordinate file) {
+            return new Address(new FileName(file.application(), file.file()), file.cluster());
+        }
+    }
+
     /** One release of a file. */
     record Held(Coordinate file, long release) {}
 
@@ -217,11 +225,30 @@ final class ApplicationState {
 
     /** What of the view would change from one selection to the other. */
     ConfigUpdate difference(ViewKey view, CanarySelection now, CanarySelection then) {
-        Contents old = contents(view, now);
-        Contents next = contents(view, then);
+        return difference(view, names, contents(view, now), contents(view, then));
+    }
+
+    /**
+     * Returns what would change in a view if some files had other releases.
+     *
+     * @param proposed empty for a file that would be deleted
+     */
+    ConfigUpdate difference(ViewKey view, CanarySelection selection, Map<Address, Optional<Loaded>> proposed) {
+        TreeSet<String> candidates = new TreeSet<>(importers);
+        for (Address each : proposed.keySet())
+            if (each.name.application().equals(application)) candidates.add(each.name.file());
+        TreeSet<String> nextNames = new TreeSet<>(names);
+        nextNames.addAll(candidates);
+        Contents next = contents(view, nextNames, name -> winner(view, selection, name, proposed));
+        if (!view.reader().asWritten())
+            for (String name : names) if (view.sees(name) && next.refers(name)) candidates.add(name);
+        return difference(view, candidates, contents(view, selection), next);
+    }
+
+    private ConfigUpdate difference(ViewKey view, Collection<String> candidates, Contents old, Contents next) {
         List<FileContent> contents = new ArrayList<>();
         List<String> removed = new ArrayList<>();
-        for (String name : names) {
+        for (String name : candidates) {
             if (!view.sees(name)) continue;
             Optional<FileContent> before = old.of(name);
             Optional<FileContent> after = next.of(name);
@@ -286,8 +313,12 @@ final class ApplicationState {
 
     /** What the view gets of each file, as of now. */
     Contents contents(ViewKey view, CanarySelection selection) {
+        return contents(view, names, name -> winner(view, selection, name, Map.of()));
+    }
+
+    private Contents contents(ViewKey view, Collection<String> all, Function<FileName, @Nullable Loaded> find) {
         requireSuitableThread(expandedBytes);
-        return new Contents(application, names, view, name -> winner(view, selection, name), bytes -> {
+        return new Contents(application, all, view, find, bytes -> {
             cache.admitUpdate(application, bytes);
             requireSuitableThread(bytes);
         });
@@ -299,10 +330,14 @@ final class ApplicationState {
         throw new LargeUpdateException();
     }
 
-    private @Nullable Loaded winner(ViewKey view, CanarySelection selection, FileName name) {
+    private @Nullable Loaded winner(
+            ViewKey view, CanarySelection selection, FileName name, Map<Address, Optional<Loaded>> proposed) {
         for (String cluster : view.clusters()) {
             Entry entry = entry(name, cluster);
             Loaded loaded = entry == null ? null : entry.release(selection);
+            if (!proposed.isEmpty())
+                loaded = proposed.getOrDefault(new Address(name, cluster), Optional.ofNullable(loaded))
+                        .orElse(null);
             if (loaded != null) return loaded;
         }
         return null;

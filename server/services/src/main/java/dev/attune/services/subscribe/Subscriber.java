@@ -40,7 +40,7 @@ final class Subscriber implements SubscriptionService.Subscription {
     // One instance, so that the subscriber waits for memory only once.
     final Runnable wake = this::resume;
     // Lane only. Directives that it has not been sent yet, one of each rollout.
-    final Map<Long, Directive> owed = new TreeMap<>();
+    final Map<Long, OwedDirective> owed = new TreeMap<>();
 
     Subscriber(
             ViewKey key,
@@ -121,7 +121,17 @@ final class Subscriber implements SubscriptionService.Subscription {
 
     @Override
     public void direct(Directive directive) {
-        follower.direct(this, directive);
+        follower.direct(this, new OwedDirective(directive));
+    }
+
+    @Override
+    public void propose(Directive directive, ProposedWrite proposal, Runnable unaffected) {
+        follower.direct(this, new OwedDirective(directive, proposal, unaffected));
+    }
+
+    @Override
+    public void withdraw(long number) {
+        follower.withdraw(this, number);
     }
 
     @Override

@@ -88,6 +88,12 @@ public interface SubscriptionService {
          */
         void direct(Directive directive);
 
+        /** Like {@link #direct}, for a vote on content that is not stored. If that changes nothing for the subscriber, runs {@code unaffected} instead. */
+        void propose(Directive directive, ProposedWrite proposal, Runnable unaffected);
+
+        /** Drops the directive with this rollout number, if it has not been sent yet. */
+        void withdraw(long number);
+
         /** Returns whether it was admitted to the queue for large contents, so that its first update may take seconds. */
         default boolean isLarge() {
             return false;

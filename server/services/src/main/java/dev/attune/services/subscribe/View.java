@@ -29,7 +29,8 @@ final class View {
     private final Function<ConfigUpdate, SharedUpdate> shown;
     final Set<Subscriber> members = new LinkedHashSet<>();
     private final FileCache cache;
-    // By Resume, by Switch, and the complete updates by CanarySelection. Only the slot retains a key, so eviction frees
+    // By Resume, Switch or Proposed, and the complete updates by CanarySelection. Only the slot retains a key, so
+    // eviction frees
     // both.
     private final Map<Object, FileCache.Slot<Cached>> made = new WeakHashMap<>();
 
@@ -40,6 +41,9 @@ final class View {
 
     /** What would change for whom. */
     private record Switch(CanarySelection now, CanarySelection then) {}
+
+    /** A proposal for the members with these canary releases. */
+    private record Proposed(ProposedWrite proposal, CanarySelection selection) {}
 
     View(ViewKey key, FileCache cache, Function<ConfigUpdate, SharedUpdate> shown) {
         this.key = key;
@@ -83,6 +87,14 @@ final class View {
                         one.now.estimateBytes() + one.then.estimateBytes(),
                         () -> Optional.of(state.difference(key, one.now, one.then)))
                 .orElseThrow();
+    }
+
+    /** Returns the update that a proposal would cause; nothing if it does not affect the member. */
+    Optional<SharedUpdate> afterProposal(ProposedFiles files, Subscriber member) {
+        CanarySelection selection = files.state().selection(member.instance);
+        return cached(new Proposed(files.proposal(), selection), selection.estimateBytes(), () -> Optional.of(
+                        files.buildUpdate(key, member.instance))
+                .filter(update -> !update.files().isEmpty() || !update.removed().isEmpty()));
     }
 
     SharedUpdate complete(ApplicationState state, Subscriber member) {

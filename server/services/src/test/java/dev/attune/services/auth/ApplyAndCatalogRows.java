@@ -45,6 +45,8 @@ final class ApplyAndCatalogRows {
                 edit,
                 by -> apply.dryRun(by, source, new DryRunRequest(null, false, List.of())));
         matrix.row(
+                "ApplyService.vote/3", edit, by -> apply.vote(by, source, new DryRunRequest(null, false, List.of())));
+        matrix.row(
                 "ApplyService.submit/3",
                 edit,
                 by -> apply.submit(by, source, new SourceChangeRequest(null, "", false, false, List.of())));

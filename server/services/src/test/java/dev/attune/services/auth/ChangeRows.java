@@ -35,6 +35,7 @@ final class ChangeRows {
         matrix.row("ChangeService.withdraw/4", Set.of(Verb.EDIT), by -> changes.withdraw(by, "prod", "c", ""));
         matrix.row("ChangeService.reopen/3", Set.of(Verb.EDIT), by -> changes.reopen(by, "prod", "c"));
         matrix.row("ChangeService.schedule/5", Set.of(Verb.RELEASE), by -> changes.schedule(by, "prod", "c", 0, null));
+        matrix.row("ChangeService.voteOnDryRun/3", Set.of(Verb.READ), by -> changes.voteOnDryRun(by, "prod", "c"));
         matrix.row("ChangeService.release/3", Set.of(Verb.RELEASE), by -> changes.release(by, "prod", "c"));
         matrix.row(
                 "ChangeService.releaseInEmergency/4",

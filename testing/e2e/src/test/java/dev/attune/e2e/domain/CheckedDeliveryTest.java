@@ -9,9 +9,12 @@ import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigParticipant;
 import dev.attune.harness.process.ProcessResult;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
+import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With default options, connected instances vote on every write. */
@@ -150,19 +154,111 @@ final class CheckedDeliveryTest extends SharedNodeFixture {
     @Test
     void unresponsiveInstance_isNamed_andGetsTheReleaseLater() {
         ok("settings env " + environment + " --vote-timeout 1");
-        Config hung = connect("i1", new Pool() {
-            @Override
-            public Optional<String> prepare(ConfigChange change) {
-                await().pollInSameThread().forever().until(() -> unblocked.getCount() == 0);
-                return Optional.empty();
-            }
-        });
-
+        Config hung = connect("i1", new SlowVoter());
+        connect("i2", new Pool());
         assertThat(ok("set " + file + " size 5")).contains("no response from orders/i1");
-
         assertThat(ok("get " + file)).isEqualTo("size=5\n");
         unblocked.countDown();
         await().until(() -> hung.getString("size", "").equals("5"));
+    }
+
+    @Test
+    void silenceOfAllInstances_isNoConsent() {
+        ok("settings env " + environment + " --vote-timeout 1");
+        connect("i1", new SlowVoter());
+        var write = putAsync("app.properties", "size=bad");
+        await().during(Duration.ofSeconds(2)).until(() -> !write.isDone() && countWaiting() == 1);
+        unblocked.countDown();
+        assertThat(write.join().statusCode()).isEqualTo(412);
+        assertThat(write.join().body())
+                .contains("orders/i1 rejected it: size must be a number")
+                .doesNotContain("immediate");
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+    }
+
+    @Test
+    void emergencyRelease_passesAHungInstance() {
+        ok("settings env " + environment + " --vote-timeout 1");
+        connect("i1", new SlowVoter());
+        assertThat(ok("set " + file + " size 5 --emergency -m outage")).contains("no instance has checked the release");
+        assertThat(ok("get " + file)).isEqualTo("size=5\n");
+    }
+
+    @Test
+    void refusedWrite_storesOnlyItsAuditRecord() {
+        connect("i1", new Pool());
+        String history = ok("history " + file);
+        String settings = ok("settings file " + file);
+        assertThat(node.refused("size=1", "put", file, "--format", "text", "--emergency", "-m", "outage"))
+                .contains("Nothing was published");
+        assertThat(ok("history " + file)).isEqualTo(history);
+        assertThat(ok("settings file " + file)).isEqualTo(settings);
+        await().until(() -> ok("audit list --target " + environment + "/orders").contains("file.refused"));
+        assertThat(ok("audit list --target " + environment + "/orders")).doesNotContain("file.emergency");
+    }
+
+    @Test
+    void slowFailureToApply_isReportedAsOpen_andThenRolledBack() throws Exception {
+        connect("i1", new SlowApplier());
+        HttpResponse<String> response = putAsync("app.properties", "size=9").join();
+        assertThat(response.statusCode()).isEqualTo(202);
+        assertThat(response.headers().firstValue("Attune-Rollout")).contains(environment + "/1");
+        unblocked.countDown();
+        assertThat(exits(9, "rollout watch " + environment + " 1")).contains("no connection left");
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "rollback FILE 2 | size=1",
+                "set FILE other 2 --strategy immediate | size=1 other=2",
+                "put FILE --text size=3 --emergency -m outage | size=3",
+            })
+    void urgentWrite_replacesAWriteInFlight(String command, String content) {
+        ok("settings env " + environment + " --vote-timeout 1");
+        connect("i1", new SlowApplier());
+        var first = CompletableFuture.supplyAsync(
+                () -> node.cli().run("", "set", file, "size", "9"), task -> new Thread(task).start());
+        await().forever()
+                .until(() ->
+                        node.cli().run("", "rollout", "show", environment, "1").code() == 0);
+        node.cli().run("", command.replace("FILE", file).split(" ", -1));
+        assertThat(ok("get " + file).strip().replace('\n', ' ')).isEqualTo(content);
+        assertThat(first.join().code()).isEqualTo(1);
+        assertThat(first.join().text()).contains("rolled back", "replaced it");
+    }
+
+    @Test
+    void hundredsOfWaitingWrites_blockNoRead_andDoNotConflict() throws Exception {
+        connect("i1", new SlowVoter());
+        var writes = IntStream.range(0, 300)
+                .mapToObj(i -> putAsync("f" + i + ".properties", "k" + i + "=v"))
+                .toList();
+        await().forever()
+                .until(() -> countWaiting()
+                                + writes.stream()
+                                        .filter(CompletableFuture::isDone)
+                                        .count()
+                        == 300);
+        assertThat(countWaiting()).isGreaterThan(128);
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+        put(environment + "/billing/app.properties", "size=2\n");
+        unblocked.countDown();
+        assertThat(writes.stream().map(each -> each.join().statusCode()))
+                .contains(429)
+                .isSubsetOf(201, 202, 429);
+    }
+
+    @Test
+    void newImport_isCheckedWithTheImportedValues() {
+        String shared = environment + "/common/pool.properties";
+        put(shared, "size=bad\n");
+        ok("settings file " + shared + " --public true");
+        connect("i1", new Pool());
+        assertThat(node.refused("attune.import=common/pool.properties\n", "put", file))
+                .contains("size must be a number");
     }
 
     @Test
@@ -212,7 +308,8 @@ final class CheckedDeliveryTest extends SharedNodeFixture {
     void writeThatNoInstanceReads_startsNoRollout() {
         connect("i1", new Pool());
 
-        put(environment + "/billing/app.properties", "size=bad\n");
+        assertThat(ok("put " + environment + "/billing/app.properties --text size=bad"))
+                .contains("not checked");
 
         assertThat(exits(3, "rollout show " + environment + " 1")).contains("There is no rollout 1");
     }
@@ -227,6 +324,42 @@ final class CheckedDeliveryTest extends SharedNodeFixture {
         Config config = client.config(InstanceSpec.of(id, environment, "orders"));
         config.participate(participant);
         return config;
+    }
+
+    private CompletableFuture<HttpResponse<String>> putAsync(String name, String content) {
+        return rest().sendAsync("PUT", "/api/v1/envs/" + environment + "/apps/orders/files/" + name, content);
+    }
+
+    private long countWaiting() throws Exception {
+        return (long) rest().metric("attune_writes_waiting");
+    }
+
+    private RestClient rest() {
+        return RestClient.of(node.cli().endpoints()).withToken(node.cli().token());
+    }
+
+    private void awaitUnblocked() {
+        CountDownLatch own = unblocked;
+        await().pollInSameThread().pollDelay(Duration.ZERO).forever().until(() -> own.getCount() == 0);
+    }
+
+    /** Votes only when the test lets it. */
+    private final class SlowVoter extends Pool {
+        @Override
+        public Optional<String> prepare(ConfigChange change) {
+            awaitUnblocked();
+            return super.prepare(change);
+        }
+    }
+
+    /** Hangs while it applies the size 9, and then fails. */
+    private final class SlowApplier extends Pool {
+        @Override
+        public void apply(ConfigChange change) {
+            if (!change.newValue("size").orElse("").equals("9")) return;
+            awaitUnblocked();
+            throw new IllegalStateException("no connection left");
+        }
     }
 
     /** Accepts a size that is a number. */

@@ -41,7 +41,7 @@ public final class DeleteCommand extends BaseCommand {
         ApiClient client = context.client();
         JsonNode answer = new FileApi(client, strategy, emergency::addTo).delete(file, message.text(), force);
         context.answer(answer, () -> "deleted " + FileAddress.show(file));
-        client.delivery().ifPresent(context.terminal()::say);
+        client.describeDelivery().ifPresent(context.terminal()::say);
         return 0;
     }
 }

@@ -64,7 +64,7 @@ final class ReleaseWarnings {
         List<String> effects = describeKeys(outcome);
         effects.forEach(context.terminal()::say);
         // For example, only importers read the file.
-        if (effects.isEmpty()) client.delivery().ifPresent(context.terminal()::say);
+        if (effects.isEmpty()) client.describeDelivery().ifPresent(context.terminal()::say);
         UnreachableNodeText.describe(outcome.unreachable()).forEach(context.terminal()::say);
         if (rejected == 0) return 0;
         boolean failed =

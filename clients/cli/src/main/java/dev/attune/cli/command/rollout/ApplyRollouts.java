@@ -26,6 +26,11 @@ public final class ApplyRollouts {
         return exitCode;
     }
 
+    /** Returns whether the options release without asking the instances. */
+    public boolean isImmediate() {
+        return options.strategy == RolloutOptions.Strategy.immediate;
+    }
+
     /** Returns an executor for a plan. It waits for each rollout if the user asks for that, or if the plan has several changes. */
     public PlanExecutor createExecutor(CommandContext context, SourceClient source, ApplyPlan plan) throws IOException {
         StartRolloutRequest body = options.body(context, "", List.of());

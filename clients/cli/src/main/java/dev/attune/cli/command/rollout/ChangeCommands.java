@@ -15,6 +15,7 @@ import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.DryRunVotes;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ChangeLister;
 import dev.attune.cli.command.support.ChangeSubmitter;
@@ -45,6 +46,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -304,6 +306,11 @@ public final class ChangeCommands {
                 if (change.note() != null) out.append(change.note()).append('\n');
                 for (String file : orEmpty(details.conflicts()))
                     out.append("conflict: " + file + " has a newer release that cannot be merged with this change\n");
+                if (Set.of("DRAFT", "REVIEW", "APPROVED").contains(change.state())) {
+                    ApiRequest vote = ApiRequest.get(path(environment).resolve(id, "vote"));
+                    out.append("instances: "
+                            + SafeText.of(DryRunVotes.request(client, vote).summary()) + "\n");
+                }
                 for (var each : change.edits()) out.append(difference(client, each));
                 for (var each : orEmpty(details.comments()))
                     out.append("\ncomment by " + each.author() + ", " + TimeFormatter.show(each.created()) + "\n")
@@ -402,7 +409,7 @@ public final class ChangeCommands {
                 ApiResponse<ChangeInfo> change = client.call(ApiRequest.of("POST", release), ChangeInfo.class);
                 // The response may be older than the end of the delivery.
                 print(context, client.delivery().isPresent() ? client.get(path, ChangeInfo.class) : change);
-                client.delivery().ifPresent(context.terminal()::say);
+                client.describeDelivery().ifPresent(context.terminal()::say);
                 return 0;
             }
             var started = client.call(

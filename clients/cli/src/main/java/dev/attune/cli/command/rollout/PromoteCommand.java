@@ -89,7 +89,7 @@ public final class PromoteCommand extends BaseCommand {
         if (number != null && rollout.waits())
             return new RolloutView(context, RolloutCommands.path(pair.to()).resolve(number), false).follow(client);
         context.answer(response, result -> describeOutcome(pair.to(), result));
-        client.delivery().ifPresent(context.terminal()::say);
+        client.describeDelivery().ifPresent(context.terminal()::say);
         if (response.body().outcome().equals("released"))
             for (PromoteResponse.File each : response.body().files())
                 if (each.keys().stream().anyMatch(ComparedKey::secret))

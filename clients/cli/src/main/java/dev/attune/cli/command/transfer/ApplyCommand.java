@@ -2,6 +2,8 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.VoteResponse;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
@@ -14,6 +16,10 @@ import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.migration.SkippedFile;
 import dev.attune.cli.migration.SourceSystem;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.SafeText;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Names;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,7 +123,8 @@ public final class ApplyCommand extends BaseCommand {
             List<SourceChange> changes,
             List<String> withdrawn,
             List<SkippedFile> leftOut,
-            List<String> notes) {}
+            List<String> notes,
+            @Nullable VoteResponse vote) {}
 
     record FileReport(String path, String action, String diff) {}
 
@@ -190,14 +197,25 @@ public final class ApplyCommand extends BaseCommand {
         PlanResult result = release && plan.problems().isEmpty()
                 ? executor.execute(plan, message.orElse(reason), true)
                 : new PlanResult(List.of(), List.of());
-        if (context.json()) context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result))));
+        boolean asks = dryRun && plan.problems().isEmpty() && !plan.changes().isEmpty() && !rollouts.isImmediate();
+        VoteResponse vote = asks ? source.vote(plan) : null;
+        if (context.json()) context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result, vote))));
         else PlanText.describe(result, environment).forEach(context.terminal()::print);
         plan.requireValid(environment, "nothing was applied");
+        if (vote != null) announce(vote, source);
         if (replaceSettings && result.isComplete()) {
             if (release) rules.store(true);
             rules.describe(true).ifPresent(context.terminal()::say);
         }
         return check && plan.hasDrift() ? DRIFT : rollouts.exitCode();
+    }
+
+    private void announce(VoteResponse vote, SourceClient source) {
+        String summary = SafeText.of(vote.summary());
+        if (!vote.outcome().equals(VoteResponse.REJECTED)) context.terminal().say(summary);
+        else if (new LevelLookup(source::client).get().enables(CompatibilityLevel.Behavior.DRY_RUN_VOTE_REFUSES))
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "The release would be refused: " + summary);
+        else context.terminal().say("attune: the release would be refused: " + summary);
     }
 
     private String readEnvironment() throws IOException {
@@ -211,7 +229,7 @@ public final class ApplyCommand extends BaseCommand {
         return named;
     }
 
-    private Report report(SourceClient source, ApplyPlan plan, PlanResult result) {
+    private Report report(SourceClient source, ApplyPlan plan, PlanResult result, @Nullable VoteResponse vote) {
         List<FileReport> files = plan.files().stream()
                 .map(each -> new FileReport(each.path(), each.action(), noDiff ? "" : PlanText.diff(each)))
                 .toList();
@@ -225,7 +243,8 @@ public final class ApplyCommand extends BaseCommand {
                 result.changes(),
                 result.withdrawn(),
                 plan.imported().skipped(),
-                plan.notes());
+                plan.notes(),
+                vote);
     }
 
     private String outcome(ApplyPlan plan, PlanResult result) {

@@ -85,12 +85,13 @@ public final class OverrideService {
             return new Pinned(hold, 0);
         }
         WriteOptions edit = WriteOptions.because(why);
-        PublishResult published =
-                publisher.set(caller, file, key, value.get(), edit.withAttached(transaction.writes()));
+        PublishResult published = publisher
+                .set(caller, file, key, value.get(), edit.withAttached(transaction.writes()))
+                .awaitEnd();
         // Without a release, the pin needs its own transaction. A policy may change the key until then.
         if (!published.created()) {
             done(transaction);
-            published = publisher.set(caller, file, key, value.get(), edit);
+            published = publisher.set(caller, file, key, value.get(), edit).awaitEnd();
         }
         return new Pinned(hold, published.release().number());
     }

@@ -1,0 +1,59 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.settings.WriteStrategy;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.keyspace.StoreView;
+import java.util.List;
+import java.util.Set;
+
+/** The part of a delivery that involves the instances. The {@link WritePipeline} calls it on worker threads; the methods block. */
+public interface InstanceDelivery {
+    /** The delivery of a node without instances. */
+    InstanceDelivery NONE = new InstanceDelivery() {
+        @Override
+        public Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
+            return Set.of();
+        }
+
+        @Override
+        public void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {}
+
+        @Override
+        public PreparedWrite prepare(StoreView view, Order order) {
+            return new PreparedWrite(order.plan(), order.plan().toWrites(), DeliveryStatus.NONE);
+        }
+
+        @Override
+        public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
+            return DryRunVote.NO_VOTERS;
+        }
+    };
+
+    /**
+     * A plan, and how to deliver it.
+     *
+     * @param change the id of the change whose edits these are; empty for none
+     * @param replaced the result of {@link #findWritesInFlight}, if the plan was made as if those writes had ended
+     */
+    record Order(ReleaseGate.AdmittedPlan plan, WriteStrategy strategy, String change, Set<Long> replaced) {
+        /** Returns whether the write waits for no other write. */
+        public boolean isUrgent() {
+            return strategy == WriteStrategy.IMMEDIATE || plan.isUrgent();
+        }
+    }
+
+    /** Returns the rollouts that lock a file of the plan and only deliver an ordinary write. An urgent write replaces them. */
+    Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan);
+
+    /**
+     * If the outcome of an ordinary write to one of the files is open, waits for it and ends the attempt. Fails with {@code OVERLOADED} after
+     * a few seconds.
+     */
+    void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan);
+
+    /** Returns the writes of an order, and how to commit them. Writes nothing. */
+    PreparedWrite prepare(StoreView view, Order order);
+
+    /** Asks the instances about writes that were planned at this revision and will not be committed. */
+    DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision);
+}

@@ -1,0 +1,50 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.keyspace.StoreView;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write that is ready for its commit, to which the caller adds its own records.
+ *
+ * @param unasked the status of a write that involves no instance
+ * @param committer null if the write is one transaction and involves no instance
+ */
+public record PreparedWrite(
+        ReleaseGate.AdmittedPlan plan, PlannedWrites writes, DeliveryStatus unasked, @Nullable Committer committer) {
+    /** Commits a write for which instances are asked, and waits for its outcome. */
+    @FunctionalInterface
+    public interface Committer {
+        DeliveryStatus commit(PlannedWrites all, Function<String, List<Operation>> onRefusal);
+    }
+
+    public PreparedWrite(ReleaseGate.AdmittedPlan plan, PlannedWrites writes, DeliveryStatus unasked) {
+        this(plan, writes, unasked, null);
+    }
+
+    public PreparedWrite(ReleaseGate.AdmittedPlan plan, PlannedWrites writes, Committer committer) {
+        this(plan, writes, DeliveryStatus.NONE, committer);
+    }
+
+    /**
+     * Commits the writes with the caller's, or ends the attempt if a condition does not hold. Fails with {@code FAILED_PRECONDITION} if the
+     * instances refuse the write, or if it was rolled back.
+     */
+    public DeliveryStatus commit(StoreView view, List<Compare> ownConditions, List<Operation> ownOperations) {
+        return commit(view, ownConditions, ownOperations, reason -> List.of());
+    }
+
+    /** @param onRefusal returns what to store instead if the instances refuse the write for this reason */
+    public DeliveryStatus commit(
+            StoreView view,
+            List<Compare> ownConditions,
+            List<Operation> ownOperations,
+            Function<String, List<Operation>> onRefusal) {
+        PlannedWrites all = writes.with(ownConditions, ownOperations);
+        if (committer != null) return committer.commit(all, onRefusal);
+        return unasked.at(view.commit(all.conditions(), all.operations()));
+    }
+}

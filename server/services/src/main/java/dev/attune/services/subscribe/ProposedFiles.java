@@ -1,0 +1,40 @@
+package dev.attune.services.subscribe;
+
+import dev.attune.model.config.ConfigUpdate;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A {@link ProposedWrite} as one application's subscribers would get it. Used on the lane of their follower. */
+record ProposedFiles(
+        ProposedWrite proposal, ApplicationState state, ApplicationReader reader, Set<String> applications) {
+    /** Returns the applications that the new releases import from. Only files of the followed applications count. */
+    Set<String> listImports() {
+        Set<String> imported = new HashSet<>();
+        for (Coordinate file : proposal.pointers().keySet()) {
+            Loaded release = applications.contains(file.application()) ? proposal.load(file, reader) : null;
+            if (release != null) release.imports().forEach(each -> imported.add(each.application()));
+        }
+        return imported;
+    }
+
+    /** Returns the update that an instance would get; without files if the proposal does not affect it. */
+    ConfigUpdate buildUpdate(ViewKey view, InstanceSpec instance) {
+        Map<ApplicationState.Address, Optional<Loaded>> proposed = new HashMap<>();
+        proposal.pointers().forEach((file, pointer) -> {
+            if (!applications.contains(file.application())) return;
+            long number = pointer.releaseFor(instance);
+            proposed.put(
+                    ApplicationState.Address.of(file),
+                    Optional.ofNullable(
+                            proposal.creates(file, number)
+                                    ? proposal.load(file, reader)
+                                    : state.release(file, number)));
+        });
+        return state.difference(view, state.selection(instance), proposed);
+    }
+}

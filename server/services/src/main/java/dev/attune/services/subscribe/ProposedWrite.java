@@ -1,0 +1,94 @@
+package dev.attune.services.subscribe;
+
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.wire.Decoder;
+import dev.attune.model.wire.Encoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pointers and releases that a write would store. Instances vote on it before anything is written, so it exists only in memory.
+ * Thread-safe.
+ */
+public final class ProposedWrite {
+    private final List<KeyValue> writes;
+    private final Map<Coordinate, Pointer> pointers = new LinkedHashMap<>();
+    private final Map<Coordinate, StoredRelease> releases = new HashMap<>();
+    private final Map<Coordinate, Loaded> parsed = new ConcurrentHashMap<>();
+
+    private ProposedWrite(List<KeyValue> writes) {
+        this.writes = writes;
+        for (KeyValue each : writes) {
+            FileKeys.Address address = FileKeys.parse(each.key());
+            if (address.isPointer()) pointers.put(address.file(), Pointer.decode(each));
+            else releases.put(address.file(), StoredRelease.decode(each));
+        }
+    }
+
+    /** Returns the proposal in the operations of a transaction that was planned at this revision. */
+    public static ProposedWrite of(List<Operation> operations, long revision) {
+        List<KeyValue> writes = new ArrayList<>();
+        for (Operation each : operations)
+            if (each instanceof Operation.Put put && FileKeys.all().contains(put.key()))
+                writes.add(toKeyValue(put.key(), put.value(), revision));
+        return new ProposedWrite(writes);
+    }
+
+    /** Reads what {@link #write} wrote. */
+    public static ProposedWrite read(Decoder in, long revision) {
+        List<KeyValue> writes = new ArrayList<>();
+        for (int left = in.count(2); left > 0; left--) writes.add(toKeyValue(in.bytes(), in.bytes(), revision));
+        return new ProposedWrite(writes);
+    }
+
+    private static KeyValue toKeyValue(Bytes key, Bytes value, long revision) {
+        return new KeyValue(key, value, revision, revision, 1, 0);
+    }
+
+    public void write(Encoder out) {
+        out.varint(writes.size());
+        writes.forEach(each -> out.bytes(each.key()).bytes(each.value()));
+    }
+
+    /** Returns the size of the keys and values. */
+    public long measure() {
+        return writes.stream()
+                .mapToLong(each -> each.key().size() + each.value().size())
+                .sum();
+    }
+
+    /** Frees the parsed releases. */
+    public void evict() {
+        parsed.values().forEach(Loaded::evict);
+    }
+
+    Map<Coordinate, Pointer> pointers() {
+        return pointers;
+    }
+
+    /** Returns the new release of a file; null if it has none, as for a deletion. */
+    @Nullable Loaded load(Coordinate file, ApplicationReader reader) {
+        StoredRelease stored = releases.get(file);
+        Pointer pointer = pointers.get(file);
+        if (stored == null || pointer == null) return null;
+        return parsed.computeIfAbsent(
+                file, same -> reader.parse(file, pointer, stored, () -> ParsedRelease.of(file, pointer, stored)));
+    }
+
+    /** Returns whether this is the number of the file's new release. */
+    boolean creates(Coordinate file, long number) {
+        StoredRelease stored = releases.get(file);
+        return stored != null && stored.release().number() == number;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.attune.services.votes;
+
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.rollout.record.InstanceRef;
+import dev.attune.services.subscribe.SubscriptionService;
+
+/** A subscription of this node that votes. Compared by identity, because several processes can use one instance id. */
+final class Voter {
+    final InstanceScope scope;
+    final String name;
+    final SubscriptionService.Subscription subscription;
+    final boolean knowsRestarts;
+    final boolean knowsDryRuns;
+    volatile boolean connected = true;
+
+    Voter(
+            InstanceSpec spec,
+            SubscriptionService.Subscription subscription,
+            boolean knowsRestarts,
+            boolean knowsDryRuns) {
+        this.scope = new InstanceScope(spec.environment(), spec.application());
+        this.name = new InstanceRef(spec.application(), spec.id()).toString();
+        this.subscription = subscription;
+        this.knowsRestarts = knowsRestarts;
+        this.knowsDryRuns = knowsDryRuns;
+    }
+}

@@ -81,6 +81,20 @@ groups:
         annotations:
           summary: "Heavy requests, such as searches and large releases, keep waiting on {{ $labels.instance }}."
           description: "Find the client that sends so many, or raise ATTUNE_HEAP so that more run at once."
+      - alert: AttuneRequestsQueued
+        expr: min_over_time(attune_requests_queued[2m]) > 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "All workers of {{ $labels.instance }} stay busy, so its requests wait."
+          description: "Look at the sync times and the CPU, and find the client that sends so many requests."
+      - alert: AttuneWritesWaiting
+        expr: min_over_time(attune_writes_waiting[2m]) > 100
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "Many writes on {{ $labels.instance }} keep waiting for instances, and further ones may be refused."
+          description: "Find the slow instances with attune instances, or slow down the script that writes."
       - alert: AttuneFilesEvicted
         expr: rate(attune_memory_refused_total{share="files"}[5m]) > 1
         for: 30m

@@ -19,6 +19,7 @@ public final class FleetBenchmark implements Callable<Integer> {
         HEAP,
         ROLLOUT,
         CHECKED,
+        WRITERS,
         REPLICA,
         BALANCE,
         TLS,
@@ -37,7 +38,7 @@ public final class FleetBenchmark implements Callable<Integer> {
     @Option(
             names = "--instances",
             description =
-                    "Default: 100000 for release and heap, 10000 for tls, 1000 for rollout, 100 for checked, 60 for balance")
+                    "Default: 100000 for release and heap, 10000 for tls, 1000 for rollout, 100 for checked, 10 for writers, 60 for balance")
     private Optional<Integer> instances = Optional.empty();
 
     @Option(
@@ -53,6 +54,9 @@ public final class FleetBenchmark implements Callable<Integer> {
 
     @Option(names = "--files", description = "The number of files for console. Default: ${DEFAULT-VALUE}")
     private int files = 4_500;
+
+    @Option(names = "--callers", description = "The number of callers for writers. Default: ${DEFAULT-VALUE}")
+    private int callers = 32;
 
     @Option(names = "--on-disk", description = "In a rollout, each instance fsyncs the prepared value.")
     private boolean onDisk;
@@ -75,6 +79,7 @@ public final class FleetBenchmark implements Callable<Integer> {
                     new LargeFleetLoad(cluster, results, perConnection).measureReleases(instances.orElse(100_000));
                 case HEAP -> new LargeFleetLoad(cluster, results, perConnection).measureHeap(instances.orElse(100_000));
                 case CHECKED -> new RolloutLoad(cluster, results).compareWrites(instances.orElse(100));
+                case WRITERS -> new RolloutLoad(cluster, results).compareThroughput(instances.orElse(10), callers);
                 case ROLLOUT -> new RolloutLoad(cluster, results).run(instances.orElse(1_000), onDisk);
                 case REPLICA -> new ReplicaOutageLoad(cluster, results).run(Duration.ofSeconds(seconds.orElse(600)));
                 case TLS ->

@@ -51,6 +51,12 @@ final class RolloutLoad {
         withFleet(instances, false, () -> measureWrites(instances));
     }
 
+    /** Compares the throughput of checked and immediate writes to different files, and counts their log entries. */
+    void compareThroughput(int instances, int callers) throws Exception {
+        cluster.startVoters(1);
+        withFleet(instances, false, () -> new WriteThroughput(cluster, results, callers).measure());
+    }
+
     private interface Measurement {
         void run() throws Exception;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
+import dev.attune.e2e.OnlyInLongRun;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
 import dev.attune.model.AttuneException;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs one application on each supported line of Spring Boot. The starter's own tests cover 3.5 and 4.1. The oldest and
@@ -59,8 +62,16 @@ final class BootVersionsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.7.18, 3.1.8", "3.0.13,", "3.1.12,", "3.2.12,", "3.3.13,", "3.4.13,", "4.0.2, 5.0.3"})
-    void application_starts_appliesARelease_andRejectsAnInvalidOne(String boot, String cloud) throws Exception {
+    @ValueSource(strings = {"3.0.13", "3.1.12", "3.2.12", "3.3.13", "3.4.13"})
+    @OnlyInLongRun
+    void linesInBetween_workToo(String boot) throws Exception {
+        application_starts_appliesARelease_andRejectsAnInvalidOne(boot, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.7.18, 3.1.8", "4.0.2, 5.0.3"})
+    void application_starts_appliesARelease_andRejectsAnInvalidOne(String boot, @Nullable String cloud)
+            throws Exception {
         String name = "boot-" + boot.replace('.', '-');
         release(name, "greeting: hello\npool.size: 5\nshop.discount: 1");
         List<String> more = cloud == null

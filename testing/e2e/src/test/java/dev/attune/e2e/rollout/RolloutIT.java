@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
+import dev.attune.harness.rest.RestClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -133,6 +134,31 @@ final class RolloutIT {
         fleets.get(0).tell("calm");
         fleets.get(1).tell("go");
         ends(fifth, "ROLLED_BACK", 3, "REVERTED");
+    }
+
+    @Test
+    @DisplayName("R13: the instances of all nodes vote on a checked write, and the leader finishes it if its node dies")
+    void checkedWriteWhoseNodeDies_isRolledBackWhenAnInstanceFails() throws Exception {
+        ServerProcess writer = cluster.servers().get(0);
+        RestClient api = writer.rest(cluster.token());
+        // A busy machine must not turn a slow vote into a missing one.
+        cluster.cli().runOrFail("environment", "settings", "prod", "--vote-timeout", "60");
+        fleets.get(2).tell("veto");
+        assertThat(api.send("PUT", FILE, "v: 1\n").statusCode()).isEqualTo(412);
+        fleets.get(2).tell("calm");
+
+        fleets.get(1).tell("hold apply");
+        fleets.get(1).tell("fail");
+        var unanswered = api.sendAsync("PUT", FILE, "v: 2\n");
+        until(() -> api.call("GET", FILE, "").contains("v: 2"));
+        writer.kill();
+        unanswered.cancel(true);
+        writer.start();
+        fleets.get(1).tell("go");
+        until(() -> api.tryGet(FILE).orElse("").contains("v: 0"));
+        fleets.get(1).tell("calm");
+        all("v", "0");
+        until(() -> call("GET", ROLLOUTS, "").findValuesAsText("ended").stream().allMatch("true"::equals));
     }
 
     @Test

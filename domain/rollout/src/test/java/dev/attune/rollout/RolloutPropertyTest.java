@@ -23,7 +23,6 @@ import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
@@ -273,7 +272,8 @@ final class RolloutPropertyTest {
             recordRevision = stored.modRevision();
             elapsed = 0;
             if (record.phase() == Phase.STAGE) {
-                for (InstanceRef each : targets.keySet()) if (PhaseDirectives.inCohort(record, each)) using.add(each);
+                for (InstanceRef each : targets.keySet())
+                    if (new Rollout(record, recordRevision, targets).isCanary(each)) using.add(each);
                 Strategy.Progressive plan = (Strategy.Progressive) record.plan().strategy();
                 assertThat(using.size())
                         .as("R5")
@@ -288,7 +288,7 @@ final class RolloutPropertyTest {
                     .isFalse();
             assertThat(next.step()).as("R6: step of %s", next).isEqualTo(record.step());
             Target former = targets.put(instance, new Target(next, stored.modRevision()));
-            if (former != null)
+            if (former != null && !former.progress().dropped())
                 assertThat(former.progress().state()).as("R9: lost is lost").isNotEqualTo(InstanceState.LOST);
         }
     }

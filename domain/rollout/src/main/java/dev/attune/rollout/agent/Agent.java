@@ -7,20 +7,20 @@ import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class Agent {
     private static final int FULL_REASONS = 2;
     private static final int SHORT_REASON = 100;
+    // The leader may make an instance a target because of a poll from just before its stop.
+    private static final long ENROLMENT_MILLIS = 10_000;
 
     private final ActiveRollouts rollouts;
     private final Map<Long, Subscription> subscriptions = new LinkedHashMap<>();
@@ -42,8 +44,8 @@ public final class Agent {
 
     // Failed starts that are not stored yet. They outlive the subscription of the failed process.
     private final Map<RolloutId, Map<InstanceRef, String>> failedStarts = new TreeMap<>();
-    // Orderly shutdowns that are not stored yet.
-    private final Map<RolloutId, Set<InstanceRef>> departures = new TreeMap<>();
+    // Orderly stops that are not stored yet.
+    private final Map<RolloutId, Map<InstanceRef, Stop>> stops = new TreeMap<>();
     private boolean upgraded;
 
     public Agent(ActiveRollouts rollouts) {
@@ -70,7 +72,7 @@ public final class Agent {
         returned.remove(id);
         failedStarts.remove(id);
         Rollout rollout = rollouts.find(id);
-        if (rollout == null) departures.remove(id);
+        if (rollout == null) stops.remove(id);
         if (rollout == null) for (Subscription each : subscriptions.values()) each.conversations.remove(id);
         else for (InstanceRef each : rollout.targets().keySet()) touch(id.environment(), each);
     }
@@ -91,14 +93,25 @@ public final class Agent {
         if (subscriptions.put(subscription, added) != null)
             throw new IllegalStateException("subscription: " + subscription + " twice");
         local.subscriptions.add(added);
+        stops.forEach((id, unstored) -> {
+            // The stop of a target is still stored, so that the new process is not taken for a crash of the old one.
+            if (id.environment().equals(environment) && !isTarget(id, instance)) unstored.remove(instance);
+        });
         touch(local);
     }
 
-    /** Records that an instance has closed its subscription on purpose. Call it only if every node can read a departure. */
-    public void departed(String environment, InstanceRef instance) {
-        for (RolloutId id : rollouts.all().keySet())
-            if (id.environment().equals(environment) && rollouts.findTarget(id, instance) != null)
-                departures.computeIfAbsent(id, none -> new TreeSet<>()).add(instance);
+    /** Records an orderly stop: an instance has closed its last subscription on purpose. Call it only if every node can read dropped targets. */
+    public void departed(String environment, InstanceRef instance, long nowMillis) {
+        if (byInstance.containsKey(new Name(environment, instance))) return;
+        rollouts.all().forEach((id, rollout) -> {
+            if (id.environment().equals(environment) && rollout.record().phase() != Phase.QUEUED)
+                stops.computeIfAbsent(id, none -> new TreeMap<>()).put(instance, new Stop(nowMillis));
+        });
+    }
+
+    private boolean isTarget(RolloutId id, InstanceRef instance) {
+        Target target = rollouts.findTarget(id, instance);
+        return target != null && !target.progress().dropped();
     }
 
     /** A subscription ended; unknown ones are passed over. */
@@ -178,12 +191,13 @@ public final class Agent {
      */
     public List<InstanceWrite> writes(long nowMillis) {
         List<InstanceWrite> writes = writeFailedStarts(nowMillis);
-        writes.addAll(writeDepartures(nowMillis));
+        writes.addAll(writeStops(nowMillis));
         for (Local local : toWrite)
             rollouts.all().forEach((id, rollout) -> {
                 Target target = target(id, local);
-                boolean failed = failedStarts.getOrDefault(id, Map.of()).containsKey(local.instance);
-                if (target != null && !failed)
+                boolean ended = failedStarts.getOrDefault(id, Map.of()).containsKey(local.instance)
+                        || stops.getOrDefault(id, Map.of()).containsKey(local.instance);
+                if (target != null && !ended)
                     write(local, rollout, target, nowMillis).ifPresent(writes::add);
             });
         toWrite.forEach(local -> local.inToWrite = false);
@@ -212,27 +226,30 @@ public final class Agent {
         return writes;
     }
 
-    /** Returns one write for each rollout at a time, so that the limit on departures sees the earlier ones. */
-    private List<InstanceWrite> writeDepartures(long nowMillis) {
+    private List<InstanceWrite> writeStops(long nowMillis) {
         List<InstanceWrite> writes = new ArrayList<>();
-        departures.forEach((id, instances) -> {
+        stops.forEach((id, unstored) -> unstored.entrySet().removeIf(each -> {
+            InstanceRef instance = each.getKey();
+            Stop stop = each.getValue();
             Rollout rollout = rollouts.find(id);
-            if (rollout == null) return;
-            for (InstanceRef each : List.copyOf(instances)) {
-                Target target = rollouts.findTarget(id, each);
-                if (target != null
-                        && !byInstance.containsKey(new Name(id.environment(), each))
-                        && !failedStarts.getOrDefault(id, Map.of()).containsKey(each)
-                        && Departures.isTolerated(rollout, each, target.progress())) {
-                    InstanceProgress next =
-                            target.progress().depart(rollout.record().step(), nowMillis);
-                    handOut(rollout, each, target, next).ifPresent(writes::add);
-                    return;
-                }
-                instances.remove(each);
-            }
-        });
+            Target target = rollouts.findTarget(id, instance);
+            if (rollout == null || failedStarts.getOrDefault(id, Map.of()).containsKey(instance)) return true;
+            if (!stop.handedOut && nowMillis - stop.timeMillis > ENROLMENT_MILLIS) return true;
+            if (target == null || target.progress().dropped()) return stop.handedOut;
+            // A restarted process may stop again while its report is being stored. That is not the stop of the restart.
+            if (target.progress().state() == InstanceState.RESTARTING && isBeingWritten(id, instance, target))
+                return false;
+            Optional<InstanceProgress> next = FleetRules.afterStop(rollout, instance, target.progress(), nowMillis);
+            next.flatMap(dropped -> handOut(rollout, instance, target, dropped)).ifPresent(writes::add);
+            stop.handedOut = true;
+            return next.isEmpty();
+        }));
         return writes;
+    }
+
+    private boolean isBeingWritten(RolloutId id, InstanceRef instance, Target target) {
+        InstanceWrite last = returned.getOrDefault(id, Map.of()).get(instance);
+        return last != null && last.instanceRevision() == target.revision();
     }
 
     /** The write may not have been carried out: it is looked at again. */
@@ -252,6 +269,7 @@ public final class Agent {
         Answer weakest = weakest(id, local, directive(rollout, kind.get(), RestartScope.NONE));
         if (weakest == null || (asked.isEmpty() && !takesBack(record, stored, weakest))) return Optional.empty();
         boolean keepsReason = weakest.reason().isEmpty()
+                && !stored.abstains()
                 && Answer.findBaseline(stored.reason()).isEmpty();
         String reason = keepsReason ? stored.reason() : weakest.reason();
         InstanceState state = Strength.state(weakest.kind());
@@ -313,6 +331,16 @@ public final class Agent {
     private static Directive directive(Rollout rollout, Directive.Kind kind, RestartScope restarts) {
         RolloutRecord record = rollout.record();
         return new Directive(kind, record.number(), record.step(), rollout.recordRevision(), restarts);
+    }
+
+    /** An orderly stop of an instance. */
+    private static final class Stop {
+        final long timeMillis;
+        boolean handedOut;
+
+        Stop(long timeMillis) {
+            this.timeMillis = timeMillis;
+        }
     }
 
     private record Name(String environment, InstanceRef instance) {}

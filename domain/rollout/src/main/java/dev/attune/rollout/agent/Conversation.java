@@ -12,6 +12,8 @@ final class Conversation {
     private @Nullable Answer answer;
     private boolean accepted;
     private boolean applied;
+    // The cause, if the subscription abstained in its last vote.
+    private @Nullable String abstention;
 
     /**
      * The directive to send for {@code wanted}, if it was not sent already. A subscription that has not accepted the
@@ -19,6 +21,11 @@ final class Conversation {
      */
     Optional<Directive> due(Directive wanted) {
         if (wanted.kind() == Directive.Kind.CONFIRM && applied) return Optional.empty();
+        // Asking for the vote again would replace the refusal before it is stored.
+        if (wanted.kind() == Directive.Kind.STAGE
+                && answerTo(wanted)
+                        .filter(given -> Strength.isRefusal(given.kind()))
+                        .isPresent()) return Optional.empty();
         boolean first = wanted.kind() == Directive.Kind.STAGE && !accepted;
         Directive next = first
                 ? new Directive(
@@ -34,9 +41,13 @@ final class Conversation {
     boolean takes(Answer given) {
         if (asked == null || given.step() != asked.step() || !asked.kind().takes(given.kind())) return false;
         if (given.kind() == Answer.Kind.RESTART_NEEDED && asked.restarts() == RestartScope.NONE) return false;
+        // An instance that abstained has accepted nothing that it could write to disk.
+        if (asked.kind() == Directive.Kind.STAGE && abstention != null) given = Answer.abstain(asked, abstention);
         // The weaker of two answers stays: who refused once has refused.
         if (answer != null && Strength.of(answer.kind()) <= Strength.of(given.kind())) return true;
         answer = given;
+        if (asked.kind() == Directive.Kind.PREPARE)
+            abstention = given.findAbstention().orElse(null);
         applied |= given.kind() == Answer.Kind.APPLIED;
         accepted = given.kind() == Answer.Kind.ACCEPTED || (accepted && !Strength.isRefusal(given.kind()));
         return true;

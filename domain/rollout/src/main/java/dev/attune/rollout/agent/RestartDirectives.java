@@ -38,8 +38,9 @@ final class RestartDirectives {
     static Optional<Directive.Kind> findRecheck(Rollout rollout, InstanceRef instance, InstanceProgress progress) {
         RolloutRecord record = rollout.record();
         if (progress.state() == InstanceState.RESTART_PENDING) return PhaseDirectives.of(record.phase());
-        boolean watched =
-                progress.state() == InstanceState.APPLIED && PhaseDirectives.mustStayUp(record, instance, progress);
+        boolean watched = progress.state() == InstanceState.APPLIED
+                && !progress.abstains()
+                && PhaseDirectives.mustStayUp(record, instance, progress);
         return watched && !isRestartedAsAnotherTarget(rollout, instance)
                 ? Optional.of(Directive.Kind.CONFIRM)
                 : Optional.empty();

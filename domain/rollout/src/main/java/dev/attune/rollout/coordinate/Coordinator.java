@@ -3,25 +3,29 @@ package dev.attune.rollout.coordinate;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.plan.FileMove;
-import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
-import dev.attune.rollout.record.Position;
+import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.rules.FleetRules;
+import dev.attune.rollout.rules.RolloutReasons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a rollout on. The host calls {@link #step} on the leader whenever a key of the rollout changes and at a slow
@@ -32,24 +36,24 @@ import org.jspecify.annotations.Nullable;
  * call it once for all of them.
  */
 public final class Coordinator {
-    private static final String NO_CONNECTION = " and disconnected for too long";
-    private static final String RESTLESS =
-            ", reconnected " + Presence.RETURNS_MAX + " times: it does not stay connected";
+    static final String UNCHECKED = "no instance checked the release";
+    // An instance that connected during the rollout may still be starting, and responds only afterwards.
+    private static final int NEWCOMER_DEADLINE_FACTOR = 4;
 
     private Coordinator() {}
 
     /** What is to be done now; nothing while the rollout waits for answers or time, or has ended. */
     public static Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
         Phase phase = rollout.record().phase();
-        if (phase == Phase.QUEUED) return leaveQueue(rollout.record(), around);
+        if (phase == Phase.QUEUED) return leaveQueue(rollout, around);
         if (phase == Phase.PENDING) return writeTargets(rollout, around);
         if (phase.isEnd()) return Optional.empty();
         RestartSequence restarts = new RestartSequence(rollout, around);
-        List<InstanceRef> gone = absent(rollout, around);
-        gone.removeIf(restarts::excuses);
-        return countLost(rollout, around, gone, NO_CONNECTION)
+        return giveUpOnAbsent(rollout, around, restarts)
                 .or(restarts::expire)
-                .or(() -> await(rollout, around, Tally.of(rollout), restarts));
+                .or(() -> failIfNeeded(rollout, around, Map.of()))
+                .or(() -> replaceCanaries(rollout, around))
+                .or(() -> await(rollout, around, restarts));
     }
 
     /**
@@ -72,7 +76,7 @@ public final class Coordinator {
             }
             case PROMOTE -> {
                 require(phase == Phase.STAGE, record, "promoted");
-                yield enterStage(rollout, record.at().stage() + 1, command.because("promoted"), nowMillis);
+                yield Moves.enterStage(rollout, record.at().stage() + 1, command.because("promoted"), nowMillis);
             }
             case ABORT -> {
                 require(!phase.isEnd() && !phase.isUndo(), record, "aborted");
@@ -89,7 +93,8 @@ public final class Coordinator {
                             + " and cannot be " + what);
     }
 
-    private static Optional<Transition> leaveQueue(RolloutRecord record, CoordinatorInput around) {
+    private static Optional<Transition> leaveQueue(Rollout rollout, CoordinatorInput around) {
+        RolloutRecord record = rollout.record();
         if (record.paused() || around.waits()) return Optional.empty();
         List<FileMove> files = new ArrayList<>();
         Map<Coordinate, FilePointerState> states =
@@ -100,7 +105,7 @@ public final class Coordinator {
             if (stand.get().stable() == each.after()) {
                 String why =
                         each.file() + (each.after() == 0 ? " is gone" : " has release " + each.after()) + " already";
-                return Optional.of(move(record.movedTo(Phase.ABORTED, why, around.nowMillis()), List.of()));
+                return Optional.of(back(rollout, why, around.nowMillis()));
             }
             files.add(new FileMove(each.file(), stand.get().stable(), each.after()));
         }
@@ -110,124 +115,142 @@ public final class Coordinator {
         for (FileMove each : files)
             taken.add(PointerMove.ofAll(
                     new FilePointerState(each.file(), each.before(), 0), each.before(), record.number()));
-        return Optional.of(move(next, taken));
+        return Optional.of(new Transition.Move(next, taken, false));
     }
 
     private static Optional<Transition> writeTargets(Rollout rollout, CoordinatorInput around) {
         RolloutRecord record = rollout.record();
         long now = around.nowMillis();
         List<InstanceChange> missing = new ArrayList<>();
-        for (InstanceRef each : around.concerned()) {
-            if (rollout.targets().containsKey(each)) continue;
-            missing.add(
-                    new InstanceChange(each, new InstanceProgress(InstanceState.OFFERED, "", record.step(), now), 0));
-            if (missing.size() == Transition.MARKED_MAX) break;
-        }
-        if (!missing.isEmpty()) return Optional.of(new Transition.Mark(missing));
+        for (InstanceRef each : around.concerned())
+            if (!rollout.targets().containsKey(each))
+                missing.add(new InstanceChange(
+                        each, new InstanceProgress(InstanceState.OFFERED, "", record.step(), now), 0));
+        if (!missing.isEmpty()) return Moves.mark(missing);
         return Optional.of(record.plan().strategy().match(new Strategy.Cases<Transition>() {
             @Override
             public Transition atomic(Strategy.Atomic atomic) {
-                return new Transition.Move(counted(rollout).movedTo(Phase.CAN_COMMIT, "", now), List.of(), true);
+                return Moves.advance(rollout, Phase.CAN_COMMIT, now);
             }
 
             @Override
             public Transition progressive(Strategy.Progressive progressive) {
                 // A release that one instance rejects is not worth the restart of another.
-                if (record.plan().restarts().isRequested())
-                    return new Transition.Move(counted(rollout).movedTo(Phase.CAN_COMMIT, "", now), List.of(), true);
-                return enterStage(rollout, 0, "", now);
+                if (record.plan().restarts().isRequested()) return Moves.advance(rollout, Phase.CAN_COMMIT, now);
+                return new StageSequence(rollout, progressive, around).enterNext();
             }
 
             @Override
             public Transition immediate(Strategy.Immediate immediate) {
-                return new Transition.Move(counted(rollout).movedTo(Phase.DO_COMMIT, "", now), switched(record), true);
+                return Moves.switchFiles(rollout, "", now);
             }
 
             @Override
             public Transition checked(Strategy.Checked checked) {
-                Phase next = checked.published() ? Phase.DO_COMMIT : Phase.CAN_COMMIT;
-                return new Transition.Move(counted(rollout).movedTo(next, "", now), List.of(), true);
+                return Moves.advance(rollout, checked.published() ? Phase.DO_COMMIT : Phase.CAN_COMMIT, now);
             }
         }));
     }
 
-    /** Targets that count as lost: gone for too long while something depends on them. */
-    private static List<InstanceRef> absent(Rollout rollout, CoordinatorInput around) {
-        List<InstanceRef> gone = new ArrayList<>();
-        for (Map.Entry<InstanceRef, Long> entry : around.absentMillis().entrySet()) {
-            Target target = rollout.targets().get(entry.getKey());
-            if (target == null || entry.getValue() < rollout.record().plan().lostAfterMillis()) continue;
-            if (dependsOn(rollout.record(), entry.getKey(), target.progress())) gone.add(entry.getKey());
-        }
-        return gone;
-    }
-
-    /**
-     * Whether the phase goes wrong without this instance. One that has voted is as needed as one that has not, until the
-     * switch; and a cohort is judged for as long as its stage lasts.
-     */
-    private static boolean dependsOn(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
-        boolean refused = progress.state().isRefusal() || progress.state() == InstanceState.REVERTED;
-        return switch (record.phase()) {
-            case CAN_COMMIT, PRE_COMMIT -> !refused;
-            case STAGE -> !refused && PhaseDirectives.inCohort(record, instance);
-            default ->
-                PhaseDirectives.of(record, instance, progress).isPresent()
-                        || progress.state() == InstanceState.RESTART_PENDING
-                        || PhaseDirectives.mustStayUp(record, instance, progress);
-        };
-    }
-
-    private static Optional<Transition> countLost(
-            Rollout rollout, CoordinatorInput around, List<InstanceRef> who, String why) {
-        if (who.isEmpty()) return Optional.empty();
-        List<InstanceChange> changes = new ArrayList<>();
-        for (InstanceRef each : who.subList(0, Math.min(who.size(), Transition.MARKED_MAX))) {
-            Target target = rollout.targets().get(each);
-            if (target == null) continue;
-            String former = target.progress().reason();
-            boolean restless =
-                    why.equals(NO_CONNECTION) && around.absentMillis().getOrDefault(each, 0L) == Presence.RESTLESS;
-            String reason = target.progress().state()
-                    + (restless ? RESTLESS : why)
-                    + (former.isEmpty() ? "" : "; before: " + former);
-            InstanceProgress lost = target.progress()
-                    .advance(InstanceState.LOST, reason, rollout.record().step(), around.nowMillis());
-            changes.add(new InstanceChange(each, lost, target.revision()));
-        }
-        return Optional.of(new Transition.Mark(changes));
-    }
-
-    private static Optional<Transition> await(
-            Rollout rollout, CoordinatorInput around, Tally tally, RestartSequence restarts) {
+    /** Gives up on the targets that have been disconnected for too long while the phase needs them. */
+    private static Optional<Transition> giveUpOnAbsent(
+            Rollout rollout, CoordinatorInput around, RestartSequence restarts) {
         RolloutRecord record = rollout.record();
-        long now = around.nowMillis();
-        boolean undo = record.phase().isUndo();
-        Strategy strategy = record.plan().strategy();
-        Optional<String> condemned =
-                undo ? Optional.empty() : restarts.findFailure().or(() -> condemned(record, around.verdict(), tally));
-        if (condemned.isPresent()) return Optional.of(back(rollout, condemned.get(), now));
-        if (tally.open().isEmpty()) {
+        long limit = record.plan().lostAfterMillis();
+        Set<String> awaited = listAwaited(rollout);
+        Map<InstanceRef, InstanceProgress> silent = new TreeMap<>();
+        around.absentMillis().forEach((instance, millis) -> {
+            Target target = rollout.targets().get(instance);
+            if (target == null
+                    || millis < limit
+                    || restarts.excuses(instance)
+                    || awaited.contains(instance.application())) return;
+            if (!FleetRules.needsConnection(record, instance, target.progress())) return;
+            String why = millis == Presence.RESTLESS
+                    ? "it reconnected " + Presence.RETURNS_MAX + " times"
+                    : "it was disconnected for " + RolloutReasons.formatMillis(limit);
+            silent.put(instance, giveUp(record, around, instance, target.progress(), why));
+        });
+        return mark(rollout, silent);
+    }
+
+    /** Returns the progress of a silent target. */
+    private static InstanceProgress giveUp(
+            RolloutRecord record,
+            CoordinatorInput around,
+            InstanceRef instance,
+            InstanceProgress progress,
+            String why) {
+        String reason = why + (progress.state().isRefusal() ? "; before: " + progress.reason() : "");
+        return around.rules().dropsTargets() && FleetRules.isSilenceHarmless(record, instance, progress)
+                ? FleetRules.drop(record, instance, progress, reason, around.nowMillis())
+                : progress.advance(InstanceState.LOST, reason, record.step(), around.nowMillis());
+    }
+
+    private static Optional<Transition> mark(Rollout rollout, Map<InstanceRef, InstanceProgress> next) {
+        List<InstanceChange> changes = new ArrayList<>();
+        next.forEach((instance, progress) -> changes.add(new InstanceChange(
+                instance,
+                progress,
+                Objects.requireNonNull(rollout.targets().get(instance)).revision())));
+        return Moves.mark(changes);
+    }
+
+    private static Optional<Transition> failIfNeeded(
+            Rollout rollout, CoordinatorInput around, Map<InstanceRef, InstanceProgress> overdue) {
+        RolloutRecord record = rollout.record();
+        if (record.phase().isUndo()) return Optional.empty();
+        VerdictRecord verdict = around.verdict();
+        Optional<String> failure = FleetRules.findFailure(rollout, overdue);
+        if (failure.isEmpty()
+                && record.phase() == Phase.STAGE
+                && verdict != null
+                && verdict.at(record.step()) == VerdictRecord.Judgement.FAILED)
+            failure = Optional.of("judged: " + verdict.reason());
+        return failure.map(why -> back(rollout, why, around.nowMillis()));
+    }
+
+    private static Optional<Transition> replaceCanaries(Rollout rollout, CoordinatorInput around) {
+        return rollout.record().phase() == Phase.STAGE
+                        && rollout.record().plan().strategy() instanceof Strategy.Progressive plan
+                ? new CanaryReplacement(rollout, plan, around).step()
+                : Optional.empty();
+    }
+
+    /** Waits for the responses of the present phase until its deadline, and then moves on. */
+    private static Optional<Transition> await(Rollout rollout, CoordinatorInput around, RestartSequence restarts) {
+        RolloutRecord record = rollout.record();
+        Map<InstanceRef, InstanceProgress> open = new TreeMap<>();
+        rollout.targets().forEach((instance, target) -> PhaseDirectives.of(record, instance, target.progress())
+                .filter(kind -> kind != Directive.Kind.RESTART)
+                .ifPresent(kind -> open.put(instance, target.progress())));
+        if (open.isEmpty()) {
             if (restarts.isUnfinished() || restarts.isRestartedInstanceAway()) return restarts.startNext();
             return restarts.restartStage().or(() -> forward(rollout, around));
         }
+        boolean awaitsFirstVote = !listAwaited(rollout).isEmpty();
         long deadline = deadlineMillis(record);
-        if (tally.open().stream().anyMatch(restarts::excuses))
+        if (awaitsFirstVote)
+            deadline = Math.max(deadline, record.plan().strategy().applyMillis());
+        if (!record.phase().isUndo()
+                && open.values().stream().anyMatch(each -> each.placement().place() != Placement.BY_HASH))
+            deadline *= NEWCOMER_DEADLINE_FACTOR;
+        if (open.keySet().stream().anyMatch(restarts::excuses))
             deadline = Math.max(deadline, record.plan().restarts().timeoutMillis());
-        if (around.elapsedMillis() < deadline) return Optional.empty();
-        Optional<String> silent =
-                undo ? Optional.empty() : tally.broken(strategy, tally.open().size());
-        if (silent.isPresent()) return Optional.of(back(rollout, silent.get(), now));
-        return countLost(rollout, around, tally.open(), " and did not answer for " + deadline + " ms");
+        long waited = isCheckedVote(record) && !awaitsFirstVote ? around.votedMillis() : around.elapsedMillis();
+        if (waited < deadline) return Optional.empty();
+        String why = "it did not respond within " + RolloutReasons.formatMillis(deadline);
+        open.replaceAll((instance, progress) -> giveUp(record, around, instance, progress, why));
+        return failIfNeeded(rollout, around, open).or(() -> mark(rollout, open));
     }
 
-    /** Why the rollout has to go back whatever else it waits for. */
-    private static Optional<String> condemned(RolloutRecord record, @Nullable VerdictRecord verdict, Tally tally) {
-        if (record.phase() == Phase.STAGE
-                && verdict != null
-                && verdict.at(record.step()) == VerdictRecord.Judgement.FAILED)
-            return Optional.of("judged: " + verdict.reason());
-        return tally.broken(record.plan().strategy(), 0);
+    /** Returns the applications whose first vote a checked rollout waits for. The vote timeout starts when there is none. */
+    static Set<String> listAwaited(Rollout rollout) {
+        return isCheckedVote(rollout.record()) ? FleetRules.listUnvoted(rollout, InstanceState.OFFERED) : Set.of();
+    }
+
+    private static boolean isCheckedVote(RolloutRecord record) {
+        return record.phase() == Phase.CAN_COMMIT && record.plan().strategy() instanceof Strategy.Checked;
     }
 
     private static long deadlineMillis(RolloutRecord record) {
@@ -243,153 +266,46 @@ public final class Coordinator {
         return strategy.applyMillis();
     }
 
-    /** Everyone has answered, and enough go along. */
+    /** Returns the next transition when every target has responded, and enough of them agree. */
     private static Optional<Transition> forward(Rollout rollout, CoordinatorInput around) {
-        // Counted again, for who aborted it may not have seen all targets that were being written down.
-        RolloutRecord record = counted(rollout);
+        RolloutRecord record = rollout.record();
         long now = around.nowMillis();
         return switch (record.phase()) {
-            case CAN_COMMIT -> Optional.of(endVote(rollout, now));
-            case PRE_COMMIT ->
-                Optional.of(new Transition.Move(record.movedTo(Phase.DO_COMMIT, "", now), switched(record), true));
-            case STAGE -> endStage(rollout, around);
-            case DO_COMMIT ->
-                Optional.of(new Transition.Move(
-                        record.movedTo(Phase.COMMITTED, record.reason(), now), released(record, true), true));
-            case ABORTING ->
-                Optional.of(new Transition.Move(
-                        record.movedTo(Phase.ABORTED, record.reason(), now), released(record, false), true));
-            case ROLLING_BACK ->
-                Optional.of(new Transition.Move(
-                        record.movedTo(Phase.ROLLED_BACK, record.reason(), now), released(record, false), true));
+            case CAN_COMMIT -> Optional.of(endVote(rollout, around));
+            case PRE_COMMIT -> Optional.of(switchAfterVote(rollout, now));
+            case STAGE ->
+                new StageSequence(rollout, (Strategy.Progressive) record.plan().strategy(), around).end();
+            case DO_COMMIT -> {
+                String abstentions = RolloutReasons.describeAbstentions(rollout).orElse("");
+                yield Optional.of(
+                        Moves.end(rollout, Phase.COMMITTED, RolloutReasons.join(record.reason(), abstentions), now));
+            }
+            case ABORTING -> Optional.of(Moves.end(rollout, Phase.ABORTED, record.reason(), now));
+            case ROLLING_BACK -> Optional.of(Moves.end(rollout, Phase.ROLLED_BACK, record.reason(), now));
             default -> Optional.empty();
         };
     }
 
-    private static Transition endVote(Rollout rollout, long now) {
-        RolloutRecord record = counted(rollout);
-        Strategy strategy = record.plan().strategy();
-        if (strategy instanceof Strategy.Progressive) return enterStage(rollout, 0, "", now);
-        return strategy instanceof Strategy.Checked
-                ? new Transition.Move(record.movedTo(Phase.DO_COMMIT, "", now), switched(record), true)
-                : new Transition.Move(record.movedTo(Phase.PRE_COMMIT, "", now), List.of(), true);
-    }
-
-    private static Optional<Transition> endStage(Rollout rollout, CoordinatorInput around) {
-        RolloutRecord record = rollout.record();
+    private static Transition endVote(Rollout rollout, CoordinatorInput around) {
+        Strategy strategy = rollout.record().plan().strategy();
         long now = around.nowMillis();
-        if (record.paused() || !(record.plan().strategy() instanceof Strategy.Progressive progressive))
-            return Optional.empty();
-        if (hasVacancy(rollout, progressive))
-            return Optional.of(enterStage(rollout, record.at().stage(), "a canary shut down and was replaced", now));
-        Stage stage = progressive.stages().get(record.at().stage());
-        long elapsed = around.elapsedMillis();
-        Optional<String> untested = stage.judged() ? findUntested(rollout) : Optional.empty();
-        if (untested.isPresent()) return Optional.of(leaveUndecided(rollout, progressive, untested.get(), now));
-        if (elapsed < stage.minimumMillis() || isCanaryAway(rollout, around)) return Optional.empty();
-        VerdictRecord verdict = around.verdict();
-        boolean passed = verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED;
-        if (!stage.judged() || passed)
-            return Optional.of(enterStage(rollout, record.at().stage() + 1, "", now));
-        if (elapsed < stage.minimumMillis() + progressive.verdictMillis()) return Optional.empty();
-        String why = "no verdict on stage " + (record.at().stage() + 1) + " in time";
-        return Optional.of(leaveUndecided(rollout, progressive, why, now));
+        if (strategy instanceof Strategy.Progressive plan) return new StageSequence(rollout, plan, around).enterNext();
+        if (!(strategy instanceof Strategy.Checked)) return Moves.advance(rollout, Phase.PRE_COMMIT, now);
+        Set<String> silent = FleetRules.listUnvoted(rollout, InstanceState.LOST);
+        if (silent.isEmpty()) return switchAfterVote(rollout, now);
+        String why = "no instance of " + String.join(", ", silent) + " voted in time";
+        return around.rules().silenceRefuses() ? back(rollout, why, now) : Moves.switchFiles(rollout, why, now);
     }
 
-    /** Returns whether another instance can take the place of a canary that departed. The stage then starts again. */
-    private static boolean hasVacancy(Rollout rollout, Strategy.Progressive plan) {
-        Position at = rollout.record().at();
-        return rollout.targets().values().stream()
-                        .anyMatch(each -> each.progress().departed())
-                && StageCohort.of(rollout, plan, at.stage()).bound() > at.bound();
-    }
-
-    /** Pauses a stage that cannot be evaluated, so that an operator decides, unless the plan asks for a rollback (R10). */
-    private static Transition leaveUndecided(Rollout rollout, Strategy.Progressive plan, String why, long now) {
-        if (plan.undecided() == Strategy.Progressive.Undecided.UNDO) return back(rollout, why, now);
-        return move(rollout.record().withPaused(true, why), List.of());
-    }
-
-    /** Returns why metrics say nothing about the release: a canary still runs with an old value. */
-    private static Optional<String> findUntested(Rollout rollout) {
-        return rollout.targets().entrySet().stream()
-                .filter(each -> !each.getValue().progress().notInEffect().isEmpty())
-                .findFirst()
-                .map(each -> "the guards of stage " + (rollout.record().at().stage() + 1)
-                        + " cannot test this release: on " + each.getKey() + ", "
-                        + each.getValue().progress().notInEffect());
-    }
-
-    /** The release may have stopped a disconnected canary. The stage waits until the canary returns or counts as lost. */
-    private static boolean isCanaryAway(Rollout rollout, CoordinatorInput around) {
-        for (InstanceRef each : around.absentMillis().keySet()) {
-            Target target = rollout.targets().get(each);
-            if (target != null && dependsOn(rollout.record(), each, target.progress())) return true;
-        }
-        return false;
-    }
-
-    /** The move into stage {@code index}; after the last one the release becomes everyone's. */
-    private static Transition enterStage(Rollout rollout, int index, String why, long now) {
-        RolloutRecord record = rollout.record();
-        Strategy.Progressive progressive = (Strategy.Progressive) record.plan().strategy();
-        if (index >= progressive.stages().size())
-            return new Transition.Move(record.movedTo(Phase.DO_COMMIT, why, now), switched(record), true);
-        StageCohort cohort = StageCohort.of(rollout, progressive, index);
-        RolloutRecord next = counted(rollout).movedToStage(index, cohort.bound(), why, now);
-        List<PointerMove> pointers = new ArrayList<>();
-        for (FileMove each : record.plan().files())
-            pointers.add(new PointerMove(
-                    new FilePointerState(each.file(), each.before(), record.number()),
-                    each.before(),
-                    record.number(),
-                    each.after(),
-                    cohort.members()));
-        return new Transition.Move(next, pointers, true);
+    private static Transition switchAfterVote(Rollout rollout, long now) {
+        boolean voted = rollout.targets().values().stream()
+                .map(Target::progress)
+                .anyMatch(each -> !each.state().isRefusal() && !each.abstains());
+        return Moves.switchFiles(rollout, voted ? "" : UNCHECKED, now);
     }
 
     /** Returns the transition that aborts a rollout, or rolls it back if an instance may have used the release. */
-    public static Transition back(Rollout rollout, String why, long now) {
-        RolloutRecord record = counted(rollout);
-        boolean everyones = record.phase() == Phase.DO_COMMIT || record.plan().isPublished();
-        boolean used = everyones || record.phase() == Phase.STAGE;
-        if (record.phase() == Phase.QUEUED || record.plan().onlyRestarts())
-            return move(record.movedTo(Phase.ABORTED, why, now), List.of());
-        if (!used) return move(record.movedTo(Phase.ABORTING, why, now), List.of());
-        List<PointerMove> pointers = new ArrayList<>();
-        for (FileMove each : record.plan().files())
-            pointers.add(PointerMove.ofAll(
-                    new FilePointerState(each.file(), everyones ? each.after() : each.before(), record.number()),
-                    each.before(),
-                    record.number()));
-        return move(record.movedTo(Phase.ROLLING_BACK, why, now), pointers);
-    }
-
-    private static List<PointerMove> switched(RolloutRecord record) {
-        if (record.plan().onlyRestarts()) return List.of();
-        List<PointerMove> pointers = new ArrayList<>();
-        for (FileMove each : record.plan().files())
-            pointers.add(PointerMove.ofAll(
-                    new FilePointerState(each.file(), each.before(), record.number()), each.after(), record.number()));
-        return pointers;
-    }
-
-    /** The files are free again, and stay where they are. */
-    private static List<PointerMove> released(RolloutRecord record, boolean committed) {
-        if (record.plan().onlyRestarts()) return List.of();
-        List<PointerMove> pointers = new ArrayList<>();
-        for (FileMove each : record.plan().files()) {
-            long stable = committed ? each.after() : each.before();
-            pointers.add(PointerMove.ofAll(new FilePointerState(each.file(), stable, record.number()), stable, 0));
-        }
-        return pointers;
-    }
-
-    private static RolloutRecord counted(Rollout rollout) {
-        return rollout.record().withTargets(rollout.targets().size());
-    }
-
-    private static Transition move(RolloutRecord next, List<PointerMove> pointers) {
-        return new Transition.Move(next, pointers, false);
+    public static Transition back(Rollout rollout, String why, long nowMillis) {
+        return Moves.back(rollout, why, nowMillis);
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The coordinator's input besides the rollout's own keys.
  *
- * @param concerned connected instances that read one of the files; looked at in {@code PENDING} only
+ * @param concerned connected instances that read one of the files; in {@code STAGE}, only the {@link FleetCensus.Poll#findNewcomers newcomers}
  * @param absentMillis for each target without a connection: for how long, as {@link Presence} counts it; {@link
  *     Presence#RESTLESS} for one that comes and goes
  * @param elapsedMillis since the leader first saw the record's present step, by a clock that never goes back (R7)
@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param waits see {@link dev.attune.rollout.record.ActiveRollouts#waits}
  * @param verdict what the judge says last, if anything
  * @param restartMillis for each restarting target: for how long, as {@link Presence} counts it
+ * @param votedMillis since every application has given its first vote in a checked rollout, as {@link Presence} counts it
  */
 public record CoordinatorInput(
         SortedSet<InstanceRef> concerned,
@@ -31,8 +32,10 @@ public record CoordinatorInput(
         List<FilePointerState> files,
         boolean waits,
         @Nullable VerdictRecord verdict,
-        Map<InstanceRef, Long> restartMillis) {
-    /** Creates the input for a rollout in which no restart has taken any time. */
+        Map<InstanceRef, Long> restartMillis,
+        long votedMillis,
+        ClusterRules rules) {
+    /** Creates the input for a new cluster, and a rollout in which restarts and first votes have taken no time. */
     public CoordinatorInput(
             SortedSet<InstanceRef> concerned,
             Map<InstanceRef, Long> absentMillis,
@@ -41,7 +44,17 @@ public record CoordinatorInput(
             List<FilePointerState> files,
             boolean waits,
             @Nullable VerdictRecord verdict) {
-        this(concerned, absentMillis, elapsedMillis, nowMillis, files, waits, verdict, Map.of());
+        this(
+                concerned,
+                absentMillis,
+                elapsedMillis,
+                nowMillis,
+                files,
+                waits,
+                verdict,
+                Map.of(),
+                elapsedMillis,
+                ClusterRules.NEWEST);
     }
 
     public CoordinatorInput {

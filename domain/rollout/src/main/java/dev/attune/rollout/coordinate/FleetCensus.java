@@ -3,7 +3,9 @@ package dev.attune.rollout.coordinate;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.Target;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,21 @@ public final class FleetCensus {
             TreeSet<InstanceRef> targets = new TreeSet<>();
             responses.values().forEach(targets::addAll);
             return Optional.of(targets);
+        }
+
+        /**
+         * Returns the instances that are no targets of a rollout, or were dropped and have connected again.
+         *
+         * @param revision the store revision at which the poll began. A target that was dropped later may have been listed before it stopped
+         */
+        public SortedSet<InstanceRef> findNewcomers(Rollout rollout, long revision) {
+            TreeSet<InstanceRef> newcomers = new TreeSet<>();
+            responses.values().forEach(newcomers::addAll);
+            newcomers.removeIf(each -> {
+                Target target = rollout.targets().get(each);
+                return target != null && (!target.progress().dropped() || target.revision() > revision);
+            });
+            return newcomers;
         }
     }
 

@@ -26,6 +26,8 @@ public final class Presence {
     private final TreeMap<InstanceRef, Long> restartingSince = new TreeMap<>();
     private long step;
     private long stepSince;
+    private long votedSince;
+    private boolean voted;
 
     /**
      * Notes who is connected.
@@ -56,8 +58,16 @@ public final class Presence {
             step = present;
             stepSince = clockMillis;
             returns.clear();
+            voted = false;
         }
         return clockMillis - stepSince;
+    }
+
+    /** Returns for how long a checked rollout has had the first vote of each application. Call it after {@link #elapsedMillis}. */
+    public long votedMillis(long clockMillis, Rollout rollout) {
+        if (!voted) votedSince = clockMillis;
+        voted = Coordinator.listAwaited(rollout).isEmpty();
+        return clockMillis - votedSince;
     }
 
     /**

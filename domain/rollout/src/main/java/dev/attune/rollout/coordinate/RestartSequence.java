@@ -10,7 +10,6 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -49,14 +48,9 @@ final class RestartSequence {
         return restartingIds.contains(instance.id()) || (record.phase().isUndo() && restarted.containsKey(instance));
     }
 
-    /** Returns why no further instance may be restarted. No tolerance applies: the next restart would fail as well. */
-    Optional<String> findFailure() {
-        for (Map.Entry<InstanceRef, Target> each : restarted.entrySet()) {
-            InstanceProgress progress = each.getValue().progress();
-            if (progress.state().isRefusal())
-                return Optional.of("restart of " + each.getKey() + " " + progress.state() + ": " + progress.reason());
-        }
-        return Optional.empty();
+    private boolean hasRestartFailed() {
+        return restarted.values().stream()
+                .anyMatch(each -> each.progress().state().isRefusal());
     }
 
     /** Returns the transition that ends the restarts which take too long or never stay up. */
@@ -75,20 +69,20 @@ final class RestartSequence {
                         InstanceState.LOST,
                         "it was not ready within " + plan.timeoutMillis() / 1000 + " s"));
         });
-        return mark(changes);
+        return Moves.mark(changes);
     }
 
     /** Returns the transition that starts the next restarts. Call it only when every other target has responded. */
     Optional<Transition> startNext() {
         List<InstanceChange> changes = new ArrayList<>();
-        if (findFailure().isPresent()) {
+        if (hasRestartFailed()) {
             // Only a rollback gets here. A running instance is better than another one that does not start.
             pending.forEach((instance, target) -> changes.add(change(
                     instance,
                     target,
                     InstanceState.FAILED,
                     "it needs a restart to use the earlier release, but another restart failed")));
-            return mark(changes);
+            return Moves.mark(changes);
         }
         if (record.paused() || input.waits() || isRestartedInstanceAway()) return Optional.empty();
         pending.forEach((instance, target) -> {
@@ -99,7 +93,7 @@ final class RestartSequence {
                         InstanceState.RESTARTING,
                         target.progress().reason()));
         });
-        return mark(changes);
+        return Moves.mark(changes);
     }
 
     /** Returns whether an instance that came back from its restart has no connection again. */
@@ -122,10 +116,5 @@ final class RestartSequence {
     private InstanceChange change(InstanceRef instance, Target target, InstanceState state, String reason) {
         InstanceProgress next = target.progress().advance(state, reason, record.step(), input.nowMillis());
         return new InstanceChange(instance, next, target.revision());
-    }
-
-    private static Optional<Transition> mark(List<InstanceChange> changes) {
-        if (changes.isEmpty()) return Optional.empty();
-        return Optional.of(new Transition.Mark(changes.subList(0, Math.min(changes.size(), Transition.MARKED_MAX))));
     }
 }

@@ -3,32 +3,63 @@ package dev.attune.rollout.coordinate;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.CohortOrder;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.Rollout;
-import java.util.ArrayList;
+import dev.attune.rollout.rules.FleetRules;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Who has the new release in a stage.
+ * The instances that have the new release in a stage.
  *
- * @param bound the largest place of a member; -1 for nobody
+ * @param bound no member has a larger place, and no other target a smaller or equal one; -1 before anybody had the release
  * @param members in order of their names
  */
 record StageCohort(long bound, List<InstanceRef> members) {
     /** Returns the first remaining targets by their places: as many as the stage allows (R5), and all that have the release. */
     static StageCohort of(Rollout rollout, Strategy.Progressive plan, int stage) {
-        List<InstanceRef> remaining = rollout.listRemaining();
-        String environment = rollout.record().environment();
-        long number = rollout.record().number();
-        long[] places = remaining.stream()
-                .mapToLong(each -> CohortOrder.of(environment, number, each))
+        Map<InstanceRef, Long> remaining = findPlaces(rollout);
+        long[] places = remaining.values().stream()
+                .mapToLong(Long::longValue)
+                .filter(place -> place != Placement.LAST)
                 .sorted()
                 .toArray();
-        int count = Math.min(plan.limit(stage, places.length), places.length);
+        int count = Math.min(plan.limit(stage, remaining.size()), places.length);
         // Should two share a place, the bound takes in either both or none of them.
         while (count > 0 && count < places.length && places[count - 1] == places[count]) count--;
-        long bound = Math.max(rollout.record().at().bound(), count == 0 ? -1 : places[count - 1]);
-        List<InstanceRef> members = new ArrayList<>();
-        for (InstanceRef each : remaining) if (CohortOrder.of(environment, number, each) <= bound) members.add(each);
-        return new StageCohort(bound, members);
+        return upTo(rollout, remaining, count == 0 ? -1 : places[count - 1]);
+    }
+
+    /** Returns the present cohort without its dropped members. */
+    static StageCohort remaining(Rollout rollout) {
+        return upTo(rollout, findPlaces(rollout), -1);
+    }
+
+    /** Counts the dropped targets that the files still name as canaries. */
+    static long countVacancies(Rollout rollout) {
+        return rollout.targets().values().stream()
+                .filter(each -> FleetRules.isVacancy(rollout.record(), each.progress()))
+                .count();
+    }
+
+    private static StageCohort upTo(Rollout rollout, Map<InstanceRef, Long> places, long wanted) {
+        long present = rollout.record().at().bound() + (countVacancies(rollout) > 0 ? 1 : 0);
+        long bound = Math.max(present, wanted);
+        return new StageCohort(
+                bound,
+                places.entrySet().stream()
+                        .filter(each -> each.getValue() <= bound)
+                        .map(Map.Entry::getKey)
+                        .toList());
+    }
+
+    private static Map<InstanceRef, Long> findPlaces(Rollout rollout) {
+        Map<InstanceRef, Long> places = new TreeMap<>();
+        rollout.targets().forEach((instance, target) -> {
+            if (!target.progress().dropped())
+                places.put(instance, CohortOrder.of(rollout.record(), instance, target.progress()));
+        });
+        return places;
     }
 }

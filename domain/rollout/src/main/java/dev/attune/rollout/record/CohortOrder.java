@@ -10,7 +10,13 @@ import dev.attune.model.config.Digests;
 public final class CohortOrder {
     private CohortOrder() {}
 
-    /** Where an instance stands among the targets: 0 or more, the smallest first. */
+    /** Returns the place of a target, which is its hash unless the rollout has assigned another one. */
+    public static long of(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        long assigned = progress.placement().place();
+        return assigned == Placement.BY_HASH ? of(record.environment(), record.number(), instance) : assigned;
+    }
+
+    /** Returns the hash of an instance: 0 or more, the smallest first. */
     public static long of(String environment, long rollout, InstanceRef instance) {
         String text = environment + "\n" + rollout + "\n" + instance.application() + "\n" + instance.id();
         return Long.parseUnsignedLong(Digests.sha256(Bytes.utf8(text)).substring(0, 16), 16) >>> 1;

@@ -1,22 +1,29 @@
 package dev.attune.rollout.record;
 
 import dev.attune.model.rollout.Answer;
+import java.util.Optional;
 
 /**
  * What is stored of one targeted instance.
  *
- * @param reason the cause of a refusal, or the keys of an applied release that are not in effect; retained after a
+ * @param reason the cause of a refusal or an abstention, or the keys of an applied release that are not in effect; retained after a
  *     rollback; otherwise empty
  * @param step of the record at which the state was written
  * @param timeMillis when, in milliseconds since 1970, by the clock of who wrote it; only shown
  * @param restarted whether the rollout has told the instance to restart
- * @param departed whether a {@code LOST} instance shut down in an orderly way, so that the rollout goes on without it
+ * @param dropped whether the rollout goes on without this {@code LOST} instance, as after an orderly stop
  */
 public record InstanceProgress(
-        InstanceState state, String reason, long step, long timeMillis, boolean restarted, boolean departed) {
-    /** Creates the progress of an instance that has not departed. */
+        InstanceState state,
+        String reason,
+        long step,
+        long timeMillis,
+        boolean restarted,
+        boolean dropped,
+        Placement placement) {
+    /** Creates the progress of an instance that has been a target since the rollout began. */
     public InstanceProgress(InstanceState state, String reason, long step, long timeMillis, boolean restarted) {
-        this(state, reason, step, timeMillis, restarted, false);
+        this(state, reason, step, timeMillis, restarted, false, Placement.INITIAL);
     }
 
     /** Creates the progress of an instance that was not restarted. */
@@ -32,17 +39,25 @@ public record InstanceProgress(
 
     /** Returns the next progress of the same instance. */
     public InstanceProgress advance(InstanceState next, String why, long atStep, long nowMillis) {
-        return new InstanceProgress(next, why, atStep, nowMillis, restarted || next == InstanceState.RESTARTING);
-    }
-
-    /** Returns the progress after an orderly shutdown. */
-    public InstanceProgress depart(long atStep, long nowMillis) {
         return new InstanceProgress(
-                InstanceState.LOST, "it shut down; the rollout goes on without it", atStep, nowMillis, false, true);
+                next, why, atStep, nowMillis, restarted || next == InstanceState.RESTARTING, false, placement);
     }
 
-    /** Returns the keys that need a restart or are overridden although the release is applied; empty for none. */
+    public InstanceProgress withPlacement(Placement other) {
+        return new InstanceProgress(state, reason, step, timeMillis, restarted, dropped, other);
+    }
+
+    /** Returns why the instance abstained in its last response; empty if it did not. */
+    public Optional<String> findAbstention() {
+        return state.isRefusal() ? Optional.empty() : Answer.findAbstention(reason);
+    }
+
+    public boolean abstains() {
+        return findAbstention().isPresent();
+    }
+
+    /** Returns why an applied release is not in effect, such as keys that need a restart; empty if it is in effect. */
     public String notInEffect() {
-        return state == InstanceState.APPLIED ? reason : "";
+        return state == InstanceState.APPLIED ? findAbstention().orElse(reason) : "";
     }
 }

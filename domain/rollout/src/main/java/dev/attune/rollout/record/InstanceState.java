@@ -16,7 +16,7 @@ public enum InstanceState {
     FAILED,
     /** Has the former value in force, and holds nothing. */
     REVERTED,
-    /** Had no connection for too long, or did not answer in time. Never asked again; it learns the decision on return. */
+    /** Stopped, had no connection for too long, or did not respond in time. It learns the decision when it returns. */
     LOST,
     /** Needs a restart to use the release, or to stop using it, and waits for its turn. */
     RESTART_PENDING,

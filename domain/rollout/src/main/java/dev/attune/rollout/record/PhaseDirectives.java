@@ -25,9 +25,12 @@ public final class PhaseDirectives {
                     case QUEUED, PENDING, COMMITTED, ABORTED, ROLLED_BACK -> false;
                     case CAN_COMMIT -> state == InstanceState.OFFERED;
                     case PRE_COMMIT -> state == InstanceState.ACCEPTED;
+                    // A canary that abstained is asked again in each step, because it may have been repaired.
                     case STAGE ->
-                        (state == InstanceState.OFFERED || state == InstanceState.ACCEPTED)
-                                && inCohort(record, instance);
+                        (state == InstanceState.OFFERED
+                                        || state == InstanceState.ACCEPTED
+                                        || (progress.abstains() && progress.step() < record.step()))
+                                && inCohort(record, instance, progress);
                     case DO_COMMIT -> state != InstanceState.APPLIED && state != InstanceState.FAILED;
                     case ABORTING -> state != InstanceState.FAILED;
                     // One that failed before is asked to go back; one that failed to go back is not asked again.
@@ -48,16 +51,17 @@ public final class PhaseDirectives {
         };
     }
 
-    /** Whether a target belongs to the present stage's cohort. */
-    public static boolean inCohort(RolloutRecord record, InstanceRef instance) {
-        return CohortOrder.of(record.environment(), record.number(), instance)
-                <= record.at().bound();
+    /** Returns whether a target belongs to the present stage's cohort. */
+    public static boolean inCohort(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        return record.phase() == Phase.STAGE
+                && !progress.dropped()
+                && CohortOrder.of(record, instance, progress) <= record.at().bound();
     }
 
     /** Returns whether a target has the release, and the rollout fails if its process ends. */
     public static boolean mustStayUp(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
         if (progress.state().isRefusal()) return false;
-        if (record.phase() == Phase.STAGE) return inCohort(record, instance);
+        if (record.phase() == Phase.STAGE) return inCohort(record, instance, progress);
         return record.phase() == Phase.DO_COMMIT && progress.restarted();
     }
 }

@@ -29,12 +29,28 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
         return new Rollout(RolloutRecordCodec.decodeRecord(record.value()), record.modRevision(), targets);
     }
 
-    /** Returns the targets that have not departed, in order of their names. */
+    /** Returns the targets that were not dropped, in order of their names. */
     public List<InstanceRef> listRemaining() {
         return targets.entrySet().stream()
-                .filter(each -> !each.getValue().progress().departed())
+                .filter(each -> !each.getValue().progress().dropped())
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Returns whether an instance is a target that has the release in the present stage. */
+    public boolean isCanary(InstanceRef instance) {
+        Target target = targets.get(instance);
+        return target != null && PhaseDirectives.inCohort(record, instance, target.progress());
+    }
+
+    /** Returns whether a stage began without targets or has lost one. Instances that connect later then become targets, too. */
+    public boolean isFleetChanging() {
+        return record.phase() == Phase.STAGE
+                && (targets.isEmpty()
+                        || targets.values().stream()
+                                .map(Target::progress)
+                                .anyMatch(each ->
+                                        each.dropped() || !each.placement().equals(Placement.INITIAL)));
     }
 
     /** This rollout with targets that no later change reaches. */

@@ -30,8 +30,10 @@ public final class RolloutRecordCodec {
     // Of a record with its own restart plan, and of the progress of a restarted instance.
     private static final int FORM_OF_RESTARTS = 3;
 
-    /** Of the progress of a departed instance. */
+    // Of the progress of a dropped instance.
     private static final int FORM_OF_DEPARTURE = 4;
+    // Of the progress of an instance with its own placement.
+    private static final int FORM_OF_PLACEMENT = 5;
 
     private static final int ATOMIC = 1;
     private static final int PROGRESSIVE = 2;
@@ -79,27 +81,37 @@ public final class RolloutRecordCodec {
     }
 
     public static Bytes encode(InstanceProgress progress) {
+        Placement placement = progress.placement();
         int form = progress.restarted() ? FORM_OF_RESTARTS : FORM;
-        return new Encoder(32)
-                .byteValue(progress.departed() ? FORM_OF_DEPARTURE : form)
+        if (progress.dropped()) form = FORM_OF_DEPARTURE;
+        if (!placement.equals(Placement.INITIAL)) form = FORM_OF_PLACEMENT;
+        Encoder out = new Encoder(32)
+                .byteValue(form)
                 .varint(progress.state().ordinal())
                 .text(progress.reason())
                 .varint(progress.step())
-                .varint(progress.timeMillis())
-                .toBytes();
+                .varint(progress.timeMillis());
+        if (form == FORM_OF_PLACEMENT) {
+            out.bool(progress.restarted()).bool(progress.dropped());
+            out.fixed64(placement.place()).varint(placement.canaryStops()).varint(placement.otherStops());
+        }
+        return out.toBytes();
     }
 
     public static InstanceProgress decodeProgress(Bytes stored) {
-        return whole(
-                stored,
-                FORM_OF_DEPARTURE,
-                (form, in) -> new InstanceProgress(
-                        in.enumValue(InstanceState.values()),
-                        in.text(),
-                        in.varint(),
-                        in.varint(),
-                        form == FORM_OF_RESTARTS,
-                        form == FORM_OF_DEPARTURE));
+        return whole(stored, FORM_OF_PLACEMENT, (form, in) -> {
+            boolean placed = form == FORM_OF_PLACEMENT;
+            return new InstanceProgress(
+                    in.enumValue(InstanceState.values()),
+                    in.text(),
+                    in.varint(),
+                    in.varint(),
+                    placed ? in.bool() : form == FORM_OF_RESTARTS,
+                    placed ? in.bool() : form == FORM_OF_DEPARTURE,
+                    placed
+                            ? new Placement(in.fixed64(), in.varint(Integer.MAX_VALUE), in.varint(Integer.MAX_VALUE))
+                            : Placement.INITIAL);
+        });
     }
 
     public static Bytes encode(VerdictRecord verdict) {

@@ -333,19 +333,74 @@ final class AgentTest {
     }
 
     @Test
-    void ofTwoCanariesThatShutDown_onlyOneDeparts() {
-        record(RolloutRecord.created(7, Samples.progressive(Strategy.Tolerance.NONE), Phase.PENDING, 0));
-        record(record.movedToStage(0, Long.MAX_VALUE - 1, "", 0));
-        for (int i = 1; i <= 3; i++) target(Samples.instance(i), InstanceState.APPLIED);
+    void orderlyStop_dropsTheTarget_evenIfItIsEnrolledAfterwards() {
+        record(RolloutRecord.created(7, Samples.atomic(Quorum.ALL), Phase.PENDING, 0));
+        target(ONE, InstanceState.OFFERED);
 
-        agent.departed("prod", ONE);
-        agent.departed("prod", TWO);
+        agent.departed("prod", ONE, 5);
+        agent.departed("prod", TWO, 5);
+        assertThat(agent.writes(5)).extracting(InstanceWrite::instance).containsExactly(ONE);
+        target(TWO, InstanceState.OFFERED);
 
-        List<InstanceWrite> writes = agent.writes(5);
-        assertThat(writes).extracting(InstanceWrite::instance).containsExactly(ONE);
-        Bytes stored = RolloutRecordCodec.encode(writes.get(0).next());
-        assertThat(RolloutRecordCodec.decodeProgress(stored).departed()).isTrue();
+        assertThat(agent.writes(6)).singleElement().satisfies(write -> {
+            assertThat(write.instance()).isEqualTo(TWO);
+            assertThat(write.next().dropped()).isTrue();
+        });
+    }
+
+    @Test
+    void stopForARestart_dropsNobody() {
+        begin(InstanceState.RESTARTING, Phase.DO_COMMIT);
+
+        agent.departed("prod", ONE, 5);
+
+        assertThat(agent.writes(5)).isEmpty();
+    }
+
+    @Test
+    void stopRightAfterARestart_isStoredAfterItsReport() {
+        agent.subscribed(1, "prod", ONE, true);
+        begin(InstanceState.RESTARTING, Phase.DO_COMMIT);
+        due();
+        answer(1, Answer.Kind.APPLIED);
+        InstanceProgress back = agent.writes(5).get(0).next();
+
+        agent.unsubscribed(1);
+        agent.departed("prod", ONE, 5);
+        assertThat(agent.writes(5)).isEmpty();
+        Bytes stored = RolloutRecordCodec.encode(new InstanceProgress(back.state(), "", back.step(), 5, true));
         changed(new Event(new KeyValue(RolloutKeys.instance("prod", 7, ONE), stored, 1, ++revision, 1, 0), null));
-        assertThat(agent.writes(6)).isEmpty();
+
+        assertThat(agent.writes(6)).singleElement().matches(write -> write.next()
+                .dropped());
+    }
+
+    @Test
+    void failureToStoreTheValue_isWritten_insteadOfAskingAgain() {
+        agent.subscribed(1, "prod", ONE);
+        begin(InstanceState.ACCEPTED, Phase.PRE_COMMIT);
+        due();
+        answer(1, Answer.Kind.ACCEPTED);
+        assertThat(due()).containsExactly("1 STAGE 2");
+
+        answer(1, Answer.Kind.FAILED);
+
+        assertThat(due()).isEmpty();
+        assertThat(written()).containsExactly(InstanceState.FAILED);
+    }
+
+    @Test
+    void instanceThatAbstained_doesNotFailForLackOfAValueToStore() {
+        agent.subscribed(1, "prod", ONE);
+        begin(InstanceState.ACCEPTED, Phase.PRE_COMMIT);
+
+        agent.answered(1, Answer.abstain(agent.due().get(0).directive(), "it is starting"));
+        assertThat(due()).containsExactly("1 STAGE 2");
+        answer(1, Answer.Kind.FAILED);
+
+        assertThat(agent.writes(5)).singleElement().satisfies(write -> {
+            assertThat(write.next().state()).isEqualTo(InstanceState.PREPARED);
+            assertThat(write.next().findAbstention()).contains("it is starting");
+        });
     }
 }

@@ -88,13 +88,13 @@ final class AtomicTest {
         Scene scene = all(3).answer(0, InstanceState.ACCEPTED).answer(1, InstanceState.REJECTED);
 
         assertThat(scene.record().phase()).isEqualTo(Phase.ABORTING);
-        assertThat(scene.record().reason()).contains("orders/i1 REJECTED: no room");
+        assertThat(scene.record().reason()).contains("orders/i1 rejected the release: no room");
         assertThat(scene.moves()).isEmpty();
 
         scene.answer(0, InstanceState.REVERTED).answer(2, InstanceState.REVERTED);
         assertThat(scene.record().phase()).isEqualTo(Phase.ABORTED);
         assertThat(scene.moves()).containsExactly("1@7→1@0", "4@7→4@0");
-        assertThat(scene.record().reason()).contains("orders/i1 REJECTED: no room");
+        assertThat(scene.record().reason()).contains("orders/i1 rejected the release: no room");
     }
 
     @Test
@@ -143,7 +143,7 @@ final class AtomicTest {
         assertThat(scene.record().phase()).isEqualTo(Phase.CAN_COMMIT);
         scene.elapsed(100);
         assertThat(scene.record().phase()).isEqualTo(Phase.ABORTING);
-        assertThat(scene.record().reason()).contains("did not answer in time").contains("orders/i1");
+        assertThat(scene.record().reason()).isEqualTo("orders/i1 is unresponsive: it did not respond within 100 ms");
     }
 
     @Test
@@ -169,7 +169,7 @@ final class AtomicTest {
         scene.elapsed(100);
         assertThat(scene.record().phase()).isEqualTo(Phase.PRE_COMMIT);
         assertThat(scene.state(2)).isEqualTo(InstanceState.LOST);
-        assertThat(scene.progress(2).reason()).contains("OFFERED and did not answer for 100 ms");
+        assertThat(scene.progress(2).reason()).contains("it did not respond within 100 ms");
 
         scene.answer(0, InstanceState.PREPARED).answer(1, InstanceState.PREPARED);
         assertThat(scene.record().phase()).isEqualTo(Phase.DO_COMMIT);
@@ -196,13 +196,13 @@ final class AtomicTest {
     }
 
     @Test
-    @DisplayName("R9: an instance and disconnected for too long is lost, whatever it had said")
+    @DisplayName("R9: an instance that is disconnected for too long is lost, whatever it had said")
     void one_that_voted_and_is_gone_is_lost_and_aborts() {
         Scene scene = all(2).answer(0, InstanceState.ACCEPTED).absent(0, 49);
         assertThat(scene.record().phase()).isEqualTo(Phase.CAN_COMMIT);
         scene.absent(0, 50);
         assertThat(scene.record().phase()).isEqualTo(Phase.ABORTING);
-        assertThat(scene.progress(0).reason()).contains("ACCEPTED and disconnected for too long");
+        assertThat(scene.progress(0).reason()).contains("it was disconnected for 50 ms");
     }
 
     @Test

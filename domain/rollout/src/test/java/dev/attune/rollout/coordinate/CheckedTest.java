@@ -40,7 +40,7 @@ final class CheckedTest {
     @Test
     void rejection_aborts_andAnUnresponsiveInstanceDoesNotKeepTheFileLocked() {
         scene.absent(0, 50).answer(1, InstanceState.REJECTED);
-        assertThat(scene.record().reason()).isEqualTo("orders/i1 REJECTED: no room");
+        assertThat(scene.record().reason()).isEqualTo("orders/i1 rejected the release: no room");
         assertThat(scene.moves()).isEmpty();
 
         scene.elapsed(VOTE_MILLIS);

@@ -7,7 +7,6 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.VerdictRecord;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -23,7 +22,7 @@ final class ProgressiveTest {
 
     private static List<InstanceRef> cohort(Scene scene) {
         return scene.instances().keySet().stream()
-                .filter(each -> PhaseDirectives.inCohort(scene.record(), each))
+                .filter(scene.rollout()::isCanary)
                 .toList();
     }
 
@@ -240,7 +239,7 @@ final class ProgressiveTest {
         List<InstanceRef> before = cohort(scene);
 
         scene.depart(before.get(0));
-        assertThat(cohort(scene)).as("four of nine are enough").isEqualTo(before);
+        assertThat(cohort(scene)).as("four of nine are enough").isEqualTo(before.subList(1, 5));
         scene.depart(before.get(1));
 
         assertThat(scene.record().at().stage()).isEqualTo(1);

@@ -52,7 +52,7 @@ final class RestartSequenceTest {
     @Test
     void failedStart_rollsBackDespiteTheQuorum_andWaitsForTheInstance() {
         Scene scene = afterSwitch().answer(0, APPLIED).answer(1, FAILED, "no Redis");
-        assertThat(scene.record().reason()).isEqualTo("restart of orders/i1 FAILED: no Redis");
+        assertThat(scene.record().reason()).isEqualTo("orders/i1 failed after its restart: no Redis");
 
         scene.answer(2, REVERTED).answer(0, RESTART_PENDING).absent(1, 4_000).elapsed(4_000);
         assertThat(scene.state(0)).isEqualTo(RESTART_PENDING);

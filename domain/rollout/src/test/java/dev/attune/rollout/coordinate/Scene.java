@@ -13,6 +13,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ final class Scene {
     private long revision = 10;
     private long recordRevision = 10;
     private long elapsed;
+    private long votedAt;
+    private ClusterRules rules = ClusterRules.NEWEST;
     private boolean waits;
     private Map<InstanceRef, Long> restarting = Map.of();
     private @Nullable VerdictRecord verdict;
@@ -60,7 +63,8 @@ final class Scene {
     }
 
     CoordinatorInput around() {
-        return new CoordinatorInput(connected, absent, elapsed, 2_000, files, waits, verdict, restarting);
+        return new CoordinatorInput(
+                connected, absent, elapsed, 2_000, files, waits, verdict, restarting, elapsed - votedAt, rules);
     }
 
     /** Carries out what is due until nothing is. */
@@ -83,8 +87,8 @@ final class Scene {
             }
         } else if (transition instanceof Transition.Move move) {
             assertThat(move.next().step()).as("step").isEqualTo(record.step() + 1);
-            if (move.next().phase() != record.phase()
-                    || record.at().stage() != move.next().at().stage()) elapsed = 0;
+            elapsed = 0;
+            votedAt = 0;
             record = move.next();
             recordRevision = revision;
             pointers = move.pointers();
@@ -101,24 +105,16 @@ final class Scene {
     }
 
     Scene answer(int number, InstanceState state, String reason) {
-        revision++;
         instances.put(
                 Samples.instance(number),
-                new Target(
-                        new InstanceProgress(
-                                state,
-                                reason,
-                                record.step(),
-                                3_000,
-                                instances.containsKey(Samples.instance(number))
-                                        && progress(number).restarted()),
-                        revision));
+                new Target(progress(number).advance(state, reason, record.step(), 3_000), ++revision));
         return run();
     }
 
     Scene all(InstanceState state) {
-        for (InstanceRef each : List.copyOf(instances.keySet()))
-            instances.put(each, new Target(new InstanceProgress(state, "", record.step(), 3_000), ++revision));
+        instances.replaceAll((instance, target) -> target.progress().dropped()
+                ? target
+                : new Target(target.progress().advance(state, "", record.step(), 3_000), ++revision));
         return run();
     }
 
@@ -138,11 +134,44 @@ final class Scene {
     }
 
     Scene depart(InstanceRef instance) {
-        InstanceProgress next =
-                Objects.requireNonNull(instances.get(instance)).progress().depart(record.step(), 3_000);
+        InstanceProgress next = FleetRules.afterStop(
+                        rollout(),
+                        instance,
+                        Objects.requireNonNull(instances.get(instance)).progress(),
+                        3_000)
+                .orElseThrow();
+        connected.remove(instance);
         instances.put(instance, new Target(next, ++revision));
         absent.put(instance, Long.MAX_VALUE - 1);
         return run();
+    }
+
+    Scene connect(int number) {
+        connected.add(Samples.instance(number));
+        return returned(number);
+    }
+
+    Scene rules(ClusterRules given) {
+        rules = given;
+        return run();
+    }
+
+    /** Starts the vote timeout now, as the first vote of the last application does. */
+    Scene firstVote(int number) {
+        votedAt = elapsed;
+        return answer(number, InstanceState.ACCEPTED);
+    }
+
+    Scene abstain(int number, InstanceState state) {
+        return answer(number, state, "abstains: it is starting");
+    }
+
+    /** Returns the numbers of the instances that have the release in this stage. */
+    List<Integer> canaries() {
+        return instances.keySet().stream()
+                .filter(rollout()::isCanary)
+                .map(each -> Integer.parseInt(each.id().substring(1)))
+                .toList();
     }
 
     Scene returned(int number) {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /**
  * Who is compared with whom in a stage: the instances that it added are the canaries, those that still have the former
  * release are the baseline; who got the release in an earlier stage is on neither side. A stage that adds no instance
- * keeps the groups of the stage before it.
+ * keeps the groups of the stage before it. Dropped and abstaining instances are in no group.
  *
  * @param byScope the sides, by application
  * @param canaries what became of the canaries
@@ -24,13 +24,14 @@ import java.util.TreeMap;
 record ComparisonGroups(SortedMap<SignalScope, SortedMap<String, ComparisonSide>> byScope, Canaries canaries) {
     static ComparisonGroups of(RolloutRecord record, Map<InstanceRef, Target> all) {
         Map<InstanceRef, Target> targets = new TreeMap<>(all);
-        targets.values().removeIf(each -> each.progress().departed());
+        targets.values()
+                .removeIf(each -> each.progress().dropped() || each.progress().abstains());
         String environment = record.environment();
         long before = boundBefore(record, targets);
         SortedMap<SignalScope, SortedMap<String, ComparisonSide>> byScope = new TreeMap<>();
         int[] counts = new int[4];
         targets.forEach((instance, target) -> {
-            long place = CohortOrder.of(environment, record.number(), instance);
+            long place = CohortOrder.of(record, instance, target.progress());
             ComparisonSide side = place > record.at().bound()
                     ? ComparisonSide.BASELINE
                     : place > before ? ComparisonSide.CANARY : ComparisonSide.OTHER;
@@ -52,8 +53,9 @@ record ComparisonGroups(SortedMap<SignalScope, SortedMap<String, ComparisonSide>
     private static long boundBefore(RolloutRecord record, Map<InstanceRef, Target> targets) {
         if (record.at().stage() < 1 || !(record.plan().strategy() instanceof Strategy.Progressive progressive))
             return -1;
-        long[] places = targets.keySet().stream()
-                .mapToLong(each -> CohortOrder.of(record.environment(), record.number(), each))
+        long[] places = targets.entrySet().stream()
+                .mapToLong(each ->
+                        CohortOrder.of(record, each.getKey(), each.getValue().progress()))
                 .sorted()
                 .toArray();
         for (int stage = record.at().stage() - 1; stage >= 0; stage--) {

@@ -85,6 +85,9 @@ final class StageWatch {
         ComparisonGroups sides = ComparisonGroups.of(record, rollout.targets());
         // The bound also moves when a canary is replaced.
         if (record.at().stage() != stage || record.at().bound() != bound) begin(record, sides, nowMillis);
+        // The baseline also changes within a stage, when instances are replaced.
+        for (SignalScope scope : compared.keySet())
+            signals.compare(scope, sides.byScope().getOrDefault(scope, new TreeMap<>()));
         if (!sides.settled()) return Optional.empty();
         if (changedAtMillis < 0) {
             calmMillis = compared.keySet().stream()
@@ -99,7 +102,7 @@ final class StageWatch {
         charts.moveTo(record.step());
         Strategy.Progressive progressive = (Strategy.Progressive) record.plan().strategy();
         long minimum = progressive.stages().get(stage).minimumMillis();
-        StageVerdict worst = new StageVerdict(Verdict.OK, "nobody has the release in this stage", List.of());
+        StageVerdict worst = new StageVerdict(Verdict.INCONCLUSIVE, "nobody has the release in this stage", List.of());
         boolean none = true;
         EvidenceCollector shown = new EvidenceCollector();
         for (SignalScope scope : sides.byScope().keySet()) {

@@ -18,6 +18,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.signal.Steps;
 import java.util.List;
@@ -69,6 +70,16 @@ class ComparisonGroupsTest {
         assertThat(sides.settled())
                 .as("a tenth of five is the one that was there")
                 .isTrue();
+    }
+
+    @Test
+    void stageWithoutCanaries_doesNotPass() {
+        StageWatch watch =
+                new StageWatch(SignalStoreFixture.create(System::nanoTime), List.of(), new RolloutTimes(Steps.DEFAULT));
+
+        var finding = watch.look(new Rollout(inStage(0), 1, new TreeMap<>()), 1_700_000_000_000L);
+
+        assertThat(finding.orElseThrow().verdict().judgement()).isEqualTo(VerdictRecord.Judgement.UNDECIDED);
     }
 
     @Test

@@ -19,6 +19,7 @@ import dev.attune.services.auth.TokenService;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.RestoreService;
 import dev.attune.services.cluster.StoredLevel;
+import dev.attune.services.rollouts.OpenVotes;
 import dev.attune.storage.revisions.MvRevisionStore;
 import dev.attune.storage.revisions.RevisionOptions;
 import dev.attune.storage.snapshot.CheckedSnapshotReader;
@@ -58,7 +59,7 @@ public final class Restore {
      *
      * @param from the cluster that the backup is of
      * @param clusterId the new cluster; empty if its first leader will choose the id
-     * @param revision the newest revision; one more than the backup's, for the new identity
+     * @param revision the newest revision; after the backup's come the new identity and the aborts of open votes
      */
     public record Restored(String from, String clusterId, long revision) {
         /** Returns the line that reports the restore. */
@@ -138,6 +139,12 @@ public final class Restore {
             CommandResult done = store.apply(index, new Command.Mutate(null, newIdentity(store, options, clusterId)));
             if (done.error() != null) throw new IOException("the new identity was refused: " + done.message());
             store.commit();
+            for (Operation each : OpenVotes.listAborts(range -> read(store, range))) {
+                CommandResult aborted = store.apply(++index, new Command.Mutate(null, each));
+                if (aborted.error() != null)
+                    throw new IOException("a rollout could not be aborted: " + aborted.message());
+                store.commit();
+            }
             try (Store.Frozen frozen = store.freeze()) {
                 LogStart.seed(options, new Frozen(frozen), Math.max(1, header.term()));
             }
@@ -202,9 +209,11 @@ public final class Restore {
     }
 
     private static List<KeyValue> read(Store store, KeyRange range) {
-        return ((OperationResult.Range) Objects.requireNonNull(
-                        store.read(Operation.Range.of(range)).result()))
-                .keyValues();
+        return read(store, Operation.Range.of(range));
+    }
+
+    private static List<KeyValue> read(Store store, Operation.Range range) {
+        return ((OperationResult.Range) Objects.requireNonNull(store.read(range).result())).keyValues();
     }
 
     private static void clear(Path directory, boolean whole) throws IOException {

@@ -31,6 +31,7 @@ final class RestartsTest extends OrdersOnNode {
     @AfterEach
     void closeClients() {
         clients.forEach(AttuneClient::close);
+        events.clear();
     }
 
     private AttuneClient connect() {
@@ -141,13 +142,12 @@ final class RestartsTest extends OrdersOnNode {
     @Test
     void canaryThatRestartsUnexpectedly_failsItsStage() throws Exception {
         put("unasked", "a.yaml", "port: 1\n");
-        AttuneClient first = connect();
-        first.config(InstanceSpec.of("a", "unasked", "orders"));
+        connect().config(InstanceSpec.of("a", "unasked", "orders"));
         long number =
                 release("unasked", 2, "\"strategy\":\"progressive\",\"stages\":[{\"count\":1,\"seconds\":3600}],");
         await().until(() -> rollout("unasked", number).at("/states/APPLIED").asInt() == 1);
 
-        first.close();
+        // A crash sends nothing, so the node sees the next process before it misses the first.
         connect().config(InstanceSpec.of("a", "unasked", "orders"));
 
         assertThat(ended("unasked", number).get("reason").asText()).contains("restarted unexpectedly");

@@ -248,7 +248,7 @@ final class RolloutsTest extends OrdersOnNode {
     }
 
     @Test
-    void instanceThatStaysAway_isLostAndAbortsAnAtomicRollout() throws Exception {
+    void instanceThatShutsDownDuringTheVote_isDroppedFromAnAtomicRollout() throws Exception {
         put("lost", "a.yaml", "v: 1\n");
         try (SdkFleet fleet = fleet("lost", 2)) {
             CountDownLatch slow = new CountDownLatch(1);
@@ -259,15 +259,58 @@ final class RolloutsTest extends OrdersOnNode {
                     return Optional.empty();
                 }
             });
-            long number = started("lost", "{\"seconds\":{\"lost\":1},\"files\":[" + file("a.yaml", "v: 2\n") + "]}");
+            long number = started("lost", "{\"files\":[" + file("a.yaml", "v: 2\n") + "]}");
             await().until(() -> rollout("lost", number).get("states").toString().contains("ACCEPTED"));
             fleet.client(1).close();
             JsonNode end = ended("lost", number);
             slow.countDown();
 
-            assertThat(end.get("phase").asText()).isEqualTo("ABORTED");
-            assertThat(end.get("states").toString()).isEqualTo("{\"REVERTED\":1,\"LOST\":1}");
-            assertThat(fleet.config(0).getString("v", "-")).isEqualTo("1");
+            assertThat(end.get("phase").asText()).isEqualTo("COMMITTED");
+            assertThat(end.get("states").toString()).isEqualTo("{\"APPLIED\":1,\"LOST\":1}");
+            assertThat(fleet.config(0).getString("v", "-")).isEqualTo("2");
+        }
+    }
+
+    @Test
+    @DisplayName("R15: a deployment replaces every instance during a stage, and the release is committed")
+    void canaryThatShutsDown_isReplacedByAnInstanceThatConnectsLater() throws Exception {
+        put("deploy", "a.yaml", "v: 1\n");
+        try (SdkFleet fleet = fleet("deploy", 1)) {
+            long number = started(
+                    "deploy",
+                    "{\"strategy\":\"progressive\",\"stages\":[{\"count\":1,\"seconds\":3600}],\"files\":["
+                            + file("a.yaml", "v: 2\n") + "]}");
+            await().until(() -> rollout("deploy", number).at("/states/APPLIED").asInt() == 1);
+
+            fleet.config(0).close();
+            await().until(() -> rollout("deploy", number).get("reason").asText().contains("waits for an instance"));
+            try (Config replacement = fleet.client(0).config(InstanceSpec.of("new", "deploy", "orders"))) {
+                await().until(() -> replacement.getString("v", "-").equals("2"));
+                command("deploy", number, "promote");
+
+                assertThat(ended("deploy", number).get("phase").asText()).isEqualTo("COMMITTED");
+            }
+        }
+    }
+
+    @Test
+    void instanceThatAlreadyRejectsTheCurrentRelease_hasNoVeto_andIsNamed() throws Exception {
+        put("broken", "a.yaml", "v: 1\n");
+        put("broken", "b.yaml", "w: 1\n");
+        try (SdkFleet fleet = fleet("broken", 2)) {
+            fleet.config(1).guard(change -> Optional.of("the disk is full"));
+            ended(
+                    "broken",
+                    started("broken", "{\"strategy\":\"immediate\",\"files\":[" + file("a.yaml", "v: 2\n") + "]}"));
+            await().until(() -> call("GET", "/api/v1/envs/broken/apps/orders/instances", "")
+                    .body()
+                    .contains("the disk is full"));
+
+            JsonNode end = ended("broken", started("broken", "{\"files\":[" + file("b.yaml", "w: 2\n") + "]}"));
+
+            assertThat(end.get("phase").asText()).as(end.toString()).isEqualTo("COMMITTED");
+            assertThat(end.get("reason").asText())
+                    .startsWith("orders/i1 abstained: it already rejects the current release");
         }
     }
 

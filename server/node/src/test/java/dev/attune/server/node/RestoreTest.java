@@ -7,15 +7,24 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.ports.Ports;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.server.RestoreTool;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.cluster.Member;
+import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.storage.snapshot.DamagedSnapshotException;
 import dev.attune.store.Command;
@@ -96,6 +105,32 @@ final class RestoreTest {
         List<Integer> ports = Ports.free(3);
 
         assertThat(restoreThree(engine, ports, "first")).isNotEqualTo(restoreThree(engine, ports, "second"));
+    }
+
+    @Test
+    void voteThatIsOpenInTheBackup_isAborted() throws Exception {
+        FileMove move = new FileMove(new Coordinate("prod", "orders", "default", "a.yaml"), 1, 2);
+        RolloutPlan plan = new RolloutPlan(List.of(move), new Strategy.Checked(1, 1, 1, true), "ann", "", "", 1);
+        RolloutRecord voting = RolloutRecord.created(1, plan, Phase.PENDING, 0).movedTo(Phase.CAN_COMMIT, "", 0);
+        Bytes key = RolloutKeys.record("prod", 1);
+        try (AttuneNode node = start(NodeOptions.single(N1, directory.resolve("old"), 0, 0));
+                OutputStream out = Files.newOutputStream(backup)) {
+            // The files do not exist, so no leader can move the record.
+            new KeyspaceClient(node.core().keyspace())
+                    .run(new Operation.Txn(
+                            List.of(), List.of(Operation.Put.of(key, RolloutRecordCodec.encode(voting))), List.of()));
+            node.core().cluster().writeBackup(out);
+        }
+        NodeOptions options = NodeOptions.single(N1, directory.resolve("new"), 0, 0);
+
+        Restore.into(options, backup);
+
+        try (AttuneNode node = start(options)) {
+            KeyValue stored = new KeyspaceClient(node.core().keyspace())
+                    .one(key, ReadLevel.LINEARIZABLE)
+                    .orElseThrow();
+            assertThat(RolloutRecordCodec.decodeRecord(stored.value()).phase()).isEqualTo(Phase.ABORTING);
+        }
     }
 
     /** Returns the new cluster id. */

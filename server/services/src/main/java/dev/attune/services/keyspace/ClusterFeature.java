@@ -25,13 +25,13 @@ public enum ClusterFeature {
     USERS(2, "A password login, a token name with @ or a changed role"),
     RESTARTS(2, "A rollout with restarts"),
     DRAINING(2, "Draining a node"),
-    DEPARTURES(2, "A rollout that replaces a canary"),
     COMPATIBILITY_LEVEL(2, "Another compatibility level"),
     EMERGENCY_GRANTS(2, "The permission emergency"),
     CANARY_CHANGES(2, "A change with a canary rule"),
     REPEATED_KEYS(2, "A YAML key that is both dotted and nested"),
     OBSERVER_GRANTS(3, "The permission observe"),
     THIRD_LEVEL(3, "Compatibility level 3"),
+    DEPARTURES(3, "A rollout that drops or replaces instances"),
     VOTE_QUERIES(3, "A vote outside a rollout"),
     ;
 

@@ -73,13 +73,10 @@ public final class PriorRejections {
         InstanceRecord status = entry.status().orElse(null);
         if (status == null) return Set.of();
         Set<String> reasons = new HashSet<>();
-        Set<String> rolledBack = new HashSet<>();
         status.states().forEach((file, state) -> {
-            if (state.applied()) return;
-            boolean withdrawn = status.offered().getOrDefault(file, Long.MAX_VALUE) < state.release();
-            (withdrawn ? rolledBack : reasons).add(state.reason());
+            boolean rolledBack = status.offered().getOrDefault(file, Long.MAX_VALUE) < state.release();
+            if (!state.applied() && !rolledBack) reasons.add(state.reason());
         });
-        reasons.removeAll(rolledBack);
         return Set.copyOf(reasons);
     }
 }

@@ -103,7 +103,7 @@ final class RolloutAgent {
     }
 
     void departed(Seated seat) {
-        agent.departed(seat.environment, seat.instance);
+        agent.departed(seat.environment, seat.instance, clock.millis());
     }
 
     void answered(long id, Answer answer) {

@@ -7,6 +7,7 @@ import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.FilePointerState;
@@ -56,6 +57,8 @@ final class RolloutController {
     // The environments with a poll in progress.
     private final Set<String> polling = new HashSet<>();
     private int enrolling;
+    // Until the node has found out, nothing is stored that an earlier version would misread.
+    private ClusterRules rules = new ClusterRules(false, false);
 
     /**
      * What the node lends.
@@ -93,6 +96,9 @@ final class RolloutController {
 
         @Nullable SortedSet<InstanceRef> concerned;
 
+        // Instances that may replace canaries. One step of the coordinator sees them.
+        SortedSet<InstanceRef> newcomers = Collections.emptySortedSet();
+        boolean seekingNewcomers;
         List<FilePointerState> files = List.of();
         List<String> unreachable = List.of();
         // The nodes whose instances are missing from the targets, even if the nodes respond later.
@@ -118,6 +124,10 @@ final class RolloutController {
                     move.pointers(),
                     move.exact());
         }
+    }
+
+    void setRules(ClusterRules rules) {
+        this.rules = rules;
     }
 
     /** This node does not lead any more, or is to look at everything anew. */
@@ -147,6 +157,7 @@ final class RolloutController {
         }
         CoordinatorInput around = around(id, rollout, one);
         one.files = List.of();
+        one.newcomers = Collections.emptySortedSet();
         // The rollout goes on changing while the transaction is being made.
         Coordinator.step(rollout, around)
                 .map(one::annotate)
@@ -221,14 +232,16 @@ final class RolloutController {
         long elapsed = one.presence.elapsedMillis(now, record.step());
         Map<InstanceRef, Long> restarting = one.presence.restartMillis(now, rollout);
         return new CoordinatorInput(
-                record.phase() == Phase.PENDING && concerned != null ? concerned : Collections.emptySortedSet(),
+                record.phase() == Phase.PENDING && concerned != null ? concerned : one.newcomers,
                 one.presence.absentMillis(now),
                 elapsed,
                 host.clock().millis(),
                 one.files,
                 rollouts.waits(record),
                 rollouts.verdict(id),
-                restarting);
+                restarting,
+                one.presence.votedMillis(now, rollout),
+                rules);
     }
 
     private void carryOut(Rollout rollout, Transition transition, Led one) {
@@ -287,9 +300,24 @@ final class RolloutController {
         long now = host.monotonicMillis().getAsLong();
         led.forEach((id, one) -> {
             Rollout rollout = rollouts.find(id);
-            if (rollout != null && id.environment().equals(environment))
-                one.presence.observe(now, rollout.targets().keySet(), one.update(poll));
+            if (rollout == null || !id.environment().equals(environment)) return;
+            one.presence.observe(now, rollout.targets().keySet(), one.update(poll));
+            if (rollout.isFleetChanging() && !one.seekingNewcomers) seekNewcomers(id, rollout.record(), one);
         });
         host.settle().run();
+    }
+
+    private void seekNewcomers(RolloutId id, RolloutRecord record, Led one) {
+        long revision = rollouts.revision();
+        one.seekingNewcomers = true;
+        enrolment.pollVoters(record).whenComplete((view, failure) -> host.lane().execute(() -> {
+            one.seekingNewcomers = false;
+            Rollout rollout = rollouts.find(id);
+            // The next poll follows in a second.
+            if (failure != null || rollout == null || one.busy) return;
+            SortedSet<InstanceRef> newcomers = view.value().findNewcomers(rollout, revision);
+            if (hasRoomForTargets(newcomers.size())) one.newcomers = newcomers;
+            host.settle().run();
+        }));
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
@@ -14,6 +15,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.rollout.Answer;
+import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Rollout;
@@ -43,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -163,12 +166,24 @@ public final class RolloutNode implements Voters {
     }
 
     private void checkUpgraded() {
-        var unused = keyspace.requireFeature(ClusterFeature.RESTARTS).whenComplete((done, failure) -> {
+        checkFeature(ClusterFeature.RESTARTS, agent::setUpgraded);
+    }
+
+    private void checkRules() {
+        checkFeature(
+                ClusterFeature.DEPARTURES,
+                available -> controller.setRules(new ClusterRules(
+                        available, keyspace.compatibilityLevel().enables(Behavior.SILENCE_REFUSES))));
+    }
+
+    /** Finds out whether all nodes have a feature, and passes the result on in the lane. */
+    private void checkFeature(ClusterFeature feature, Consumer<Boolean> result) {
+        var unused = keyspace.requireFeature(feature).whenComplete((done, failure) -> {
             // Any other failure, such as an election, says nothing about the versions.
             boolean refused = failure != null
                     && Problems.unwrap(failure) instanceof AttuneException known
                     && known.code() == ErrorCode.FAILED_PRECONDITION;
-            if (failure == null || refused) lane.execute(() -> agent.setUpgraded(!refused));
+            if (failure == null || refused) lane.execute(() -> result.accept(!refused));
         });
     }
 
@@ -232,7 +247,10 @@ public final class RolloutNode implements Voters {
         if (watch == null || rollouts.isEmpty()) return;
         if (targetsChanged) countMemory();
         if (!leads()) return;
-        if (ticks++ % OBSERVE_TICKS == 0) controller.observe();
+        if (ticks++ % OBSERVE_TICKS == 0) {
+            checkRules();
+            controller.observe();
+        }
         moveSoon();
     }
 

@@ -274,14 +274,14 @@ final class NotificationDeliveryTest {
         other.respond(503, "");
         FileMove move = new FileMove(new Coordinate("prod", "orders", "default", "app.yaml"), 3, 4);
         RolloutPlan plan = new RolloutPlan(List.of(move), new Strategy.Immediate(1, 1), "ada", "", other.origin(), 1);
-        String reason = "0 lost and 1 rejected or failed of 1 instances; orders/i1 REJECTED: hunter2 is too short";
+        String reason = "orders/i1 rejected the release: hunter2 is too short";
         RolloutRecord ended = RolloutRecord.created(7, plan, Phase.PENDING, 1).movedTo(Phase.ROLLED_BACK, reason, 2);
         write(Operation.Put.of(RolloutKeys.record("prod", 7), RolloutRecordCodec.encode(ended)));
 
         runUntil(100, () -> receiver.bodies().size() == 1 && other.bodies().size() >= 2);
 
         assertThat(receiver.bodies().get(0))
-                .contains("was rolled back", "orders/i1 REJECTED")
+                .contains("was rolled back", "orders/i1 rejected the release")
                 .doesNotContain("hunter2");
         assertThat(other.bodies().get(1)).contains("\"rollout\":7", "\"outcome\":\"ROLLED_BACK\"");
     }

@@ -123,7 +123,7 @@ final class WriteRulesTest extends SharedNodeFixture {
         try (AttuneClient client = connect()) {
             rejectTypedPassword(client, environment);
 
-            assertThat(write.run(environment)).contains("orders/i1 REJECTED");
+            assertThat(write.run(environment)).contains("orders/i1 rejected");
 
             assertUnchanged(environment);
         }

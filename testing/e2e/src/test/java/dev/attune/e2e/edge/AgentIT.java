@@ -482,7 +482,8 @@ final class AgentIT {
         JsonNode accepted = rollOut("python", "app.properties", "workers=5");
 
         assertThat(refused.path("phase").asText()).isEqualTo("ABORTED");
-        assertThat(refused.path("reason").asText()).contains("py1 REJECTED: workers: not a positive number");
+        assertThat(refused.path("reason").asText())
+                .contains("py1 rejected the release: workers: not a positive number");
         assertThat(accepted.path("states").toString()).isEqualTo("{\"APPLIED\":1}");
         assertThat(client.output()).isEqualTo("workers: 2\nworkers: 5\n");
         assertThat(rest.send("POST", "/api/v1/envs/prod/apps/python/participate/unknown", "{}")

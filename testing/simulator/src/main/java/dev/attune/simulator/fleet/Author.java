@@ -98,12 +98,15 @@ final class Author {
             free &= pointer.pointer().rollout() == 0;
         }
         long number = board.newest() + 1;
-        long lostAfter = chance.between(100, 800);
-        RolloutPlan plan = new RolloutPlan(files, strategy(), "ann", "", "", lostAfter);
-        if (fleet.options().restarts() && !(plan.strategy() instanceof Strategy.Immediate))
-            plan = plan.withRestarts(
-                    new RestartPlan(RestartScope.CHANGED, 1 + chance.below(2), chance.between(500, 2_000)));
         boolean taken = free && chance.below(2) == 0;
+        RolloutPlan plan = new RolloutPlan(files, strategy(taken), "ann", "", "", timeout(100, 800));
+        boolean voted = plan.strategy() instanceof Strategy.Atomic || (plan.isDirect() && !plan.isPublished());
+        if (voted && !fleet.options().harmless() && files.get(0).after() != 0 && chance.below(5) == 0)
+            fleet.judge()
+                    .outcomes()
+                    .markInvalid(files.get(0).file(), files.get(0).after());
+        if (fleet.options().restarts() && !(plan.strategy() instanceof Strategy.Immediate))
+            plan = plan.withRestarts(new RestartPlan(RestartScope.CHANGED, 1 + chance.below(2), timeout(500, 2_000)));
         RolloutRecord record = RolloutRecord.created(
                 number, plan, taken ? Phase.PENDING : Phase.QUEUED, fleet.time().now() / 1_000);
         if (!free) fleet.reach().mark(RolloutMarker.QUEUED_BEHIND_ANOTHER);
@@ -119,21 +122,28 @@ final class Author {
             Board.Pointer pointer = board.pointer(each.file());
             if (!taken || pointer == null) continue;
             FilePointerState from = new FilePointerState(each.file(), each.before(), 0);
-            Transition.Part part = Leading.part(PointerMove.ofAll(from, each.before(), record.number()), pointer);
+            long stable = record.plan().isPublished() ? each.after() : each.before();
+            Transition.Part part = Leading.part(PointerMove.ofAll(from, stable, record.number()), pointer);
             compares.addAll(part.compares());
             writes.addAll(part.writes());
         }
         return new Operation.Txn(compares, writes, List.of());
     }
 
-    private Strategy strategy() {
-        long apply = chance.between(200, 1_500);
-        long undo = chance.between(300, 1_500);
-        switch (chance.below(5)) {
+    /** Draws a timeout in milliseconds. In a harmless world, it is long enough for an election or a restart. */
+    private long timeout(long min, long max) {
+        return chance.between(min, max) + (fleet.options().harmless() ? 10_000 : 0);
+    }
+
+    /** @param taken whether the rollout locks its files at once */
+    private Strategy strategy(boolean taken) {
+        long apply = timeout(200, 1_500);
+        long undo = timeout(300, 1_500);
+        switch (chance.below(6)) {
             case 0, 1:
                 Quorum quorum = chance.below(2) == 0 ? Quorum.ALL : Quorum.percent((int) chance.between(30, 100));
                 return new Strategy.Atomic(
-                        quorum, new Deadlines(chance.between(200, 1_500), chance.between(200, 1_500), apply, undo));
+                        quorum, new Deadlines(timeout(200, 1_500), timeout(200, 1_500), apply, undo));
             case 2, 3:
                 List<Stage> stages = new ArrayList<>();
                 int percent = 0;
@@ -149,13 +159,14 @@ final class Author {
                 Strategy.Tolerance tolerance = new Strategy.Tolerance(chance.below(3), chance.below(3));
                 long verdict = chance.between(200, 800);
                 Strategy.Progressive.Undecided undecided =
-                        percent % 3 == 0 ? Strategy.Progressive.Undecided.UNDO : Strategy.Progressive.Undecided.PAUSE;
+                        percent % 3 == 0 && !fleet.options().harmless()
+                                ? Strategy.Progressive.Undecided.UNDO
+                                : Strategy.Progressive.Undecided.PAUSE;
                 return new Strategy.Progressive(stages, tolerance, apply, verdict, undecided, undo);
             default:
-                // Takes no further random number, so that a seed selects the same faults for both.
-                return apply % 2 == 0
+                return chance.below(3) == 0
                         ? new Strategy.Immediate(apply, undo)
-                        : new Strategy.Checked(apply, apply, undo, true);
+                        : new Strategy.Checked(apply / 4, apply, undo, true, taken && chance.below(2) == 0);
         }
     }
 
@@ -171,6 +182,7 @@ final class Author {
                 // Once all is well someone looks after what is paused, and leaves the others alone.
                 if (fleet.isHealed())
                     kind = chance.below(2) == 0 ? RolloutControl.Kind.RESUME : RolloutControl.Kind.ABORT;
+                if (fleet.options().harmless() && kind == RolloutControl.Kind.ABORT) kind = RolloutControl.Kind.RESUME;
                 if (!fleet.isHealed() || rollout.record().paused()) command(node, rollout, kind);
             }
             interfere();
@@ -205,7 +217,7 @@ final class Author {
     }
 
     private void judge(SimRolloutNode node, RolloutRecord record) {
-        int drawn = fleet.isHealed() ? 0 : chance.below(10);
+        int drawn = fleet.isHealed() || fleet.options().harmless() ? 0 : chance.below(10);
         if (drawn > 7) return;
         long step = record.step();
         double score = 1;

@@ -11,8 +11,9 @@ import dev.attune.simulator.random.SeededRandom;
  * @param misbehaving how many of a thousand instances are not honest
  * @param misdeeds how many of a thousand times such a one does what it is not supposed to
  * @param deaths how many of a thousand phases the coordinator does not survive
- * @param cuts about how long between two instances that are cut off or die; 0 for never
+ * @param cuts about how long between two instances that are cut off, die or stop; 0 for never
  * @param restarts whether instances can be restarted, and rollouts restart them
+ * @param harmless whether nothing happens that may fail a rollout: instances only stop in an orderly way, are replaced, or abstain
  */
 record FleetOptions(
         int servers,
@@ -24,10 +25,11 @@ record FleetOptions(
         int misdeeds,
         int deaths,
         long cuts,
-        boolean restarts) {
+        boolean restarts,
+        boolean harmless) {
     private static final int[] SERVERS = {1, 3, 3, 3, 3, 3, 3, 5};
 
-    static FleetOptions draw(SeededRandom chance, boolean restarts) {
+    static FleetOptions draw(SeededRandom chance, boolean restarts, boolean harmless) {
         int servers = SERVERS[chance.below(SERVERS.length)];
         int instances = chance.below(10) == 0 && !restarts ? (int) chance.between(11, 50) : (int) chance.between(1, 10);
         boolean calm = chance.below(3) == 0;
@@ -39,8 +41,11 @@ record FleetOptions(
                 chance.between(50_000, 600_000),
                 calm ? 0 : (int) chance.between(50, 600),
                 (int) chance.between(100, 700),
-                chance.below(3) == 0 ? 0 : (int) chance.between(20, 300),
-                chance.below(3) == 0 ? 0 : chance.between(100_000, 1_500_000),
-                restarts);
+                harmless || chance.below(3) == 0 ? 0 : (int) chance.between(20, 300),
+                harmless
+                        ? chance.between(20_000, 500_000)
+                        : chance.below(3) == 0 ? 0 : chance.between(100_000, 1_500_000),
+                restarts,
+                harmless);
     }
 }

@@ -52,6 +52,11 @@ public interface FleetParts {
         return write.txn();
     }
 
+    /** Returns whether a node tells an orderly stop from a crash. */
+    default boolean noticesStops() {
+        return true;
+    }
+
     /** Whether an instance writes a value to its disk before it says that it holds it (R3). */
     default boolean stagesDurably() {
         return true;

@@ -42,9 +42,9 @@ public final class FleetSimulation {
         // So that a seed's cluster is not that of the same seed in the other world.
         chance = new SeededRandom(SeededRandom.mix(seed + 0x726f6c6c6f7574L));
         trace = new RunTrace(time, lines);
-        options = FleetOptions.draw(chance.split(), seed % 4 == 0);
+        options = FleetOptions.draw(chance.split(), seed % 4 == 0, seed % 5 == 2);
         if (lines != null) lines.accept("seed " + seed + ": " + options);
-        judge = new RolloutChecker(STORE, reach, instances);
+        judge = new RolloutChecker(STORE, reach, instances, options.harmless());
         Parts watched = new Parts() {
             @Override
             public Applier applier(int number, Applier store) {
@@ -62,6 +62,7 @@ public final class FleetSimulation {
             InstanceFault temper = tempers.permille(options.misbehaving())
                     ? InstanceFault.ALL[tempers.below(InstanceFault.ALL.length)]
                     : InstanceFault.HONEST;
+            if (options.harmless() && temper != InstanceFault.HONEST) temper = InstanceFault.ABSTAINING;
             instances.add(new Instance(fleet, chance.split(), i, temper));
         }
         fleet.instances().addAll(instances);
@@ -91,6 +92,7 @@ public final class FleetSimulation {
         @Override
         public void start() {
             centre.start();
+            if (options.harmless()) centre.heal();
             findNodes();
             directory.start();
             for (Instance each : instances) each.start();
@@ -101,7 +103,7 @@ public final class FleetSimulation {
 
         @Override
         public void heal() {
-            centre.heal();
+            if (!options.harmless()) centre.heal();
             fleet.heal();
             for (Instance each : instances) each.heal();
         }
@@ -110,6 +112,9 @@ public final class FleetSimulation {
         @Override
         public String missing() {
             centre.retireRemoved();
+            // A real node that is no member is not ready, so its instances connect elsewhere.
+            for (SimRolloutNode node : fleet.reachable())
+                if (!centre.isMember(node.number())) node.sessions().forEach(SimSession::close);
             return judge.missing();
         }
 
@@ -150,7 +155,10 @@ public final class FleetSimulation {
         time.after(drawn.between(1_000, options.cuts() * 2), () -> {
             if (fleet.isHealed()) return;
             Instance victim = drawn.one(instances);
-            if (drawn.below(3) == 0) victim.crash();
+            int kind = drawn.below(options.harmless() ? 8 : 20);
+            if (kind == 0) instances.forEach(Instance::stop);
+            else if (kind < 8) victim.stop();
+            else if (kind < 12) victim.crash();
             else victim.cutOff(drawn.heavyTail(100_000, 3_000_000));
             cut(drawn);
         });

@@ -8,6 +8,7 @@ import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.reach.RolloutMarker;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One machine of the fleet: a process that comes and goes, its disk, its connection, and what it does wrong. */
@@ -82,7 +83,7 @@ final class Instance implements Participant.Program {
         int of = ++life;
         if (session != null) session.close();
         session = null;
-        if (!isRestartable() && chance.below(4) == 0) {
+        if (!isRestartable() && chance.below(2) == 0) {
             incarnation++;
             ref = new InstanceRef("orders", "i" + number + "-" + incarnation);
             fleet.reach().mark(RolloutMarker.CAME_BACK_AS_ANOTHER);
@@ -90,6 +91,15 @@ final class Instance implements Participant.Program {
         fleet.time().after(chance.heavyTail(30_000, 3_000_000), () -> {
             if (life == of) start();
         });
+    }
+
+    /** Stops in an orderly way, as in a deployment. It is then started again, or replaced. */
+    void stop() {
+        fleet.trace().note(ref.id(), "stops", number, life);
+        if (isConnected()) Objects.requireNonNull(session).depart();
+        // Without a connection it cannot say that it stops, which is a crash.
+        else if (fleet.options().harmless()) return;
+        crash();
     }
 
     /** No connection can be made for a while. */
@@ -153,7 +163,12 @@ final class Instance implements Participant.Program {
         Directive.Kind kind = ask.directive().kind();
         if (isRestartable() && own.startedWith() == null) return;
         if (dies(RolloutMarker.DIED_BEFORE_VOTE, kind == Directive.Kind.PREPARE)) return;
-        own.directed(ask);
+        if (kind == Directive.Kind.PREPARE && abstains()) say(Answer.abstain(ask.directive(), "it is starting"));
+        else own.directed(ask);
+    }
+
+    private boolean abstains() {
+        return temper == InstanceFault.ABSTAINING && misbehaves();
     }
 
     private boolean isRestartable() {
@@ -190,7 +205,9 @@ final class Instance implements Participant.Program {
         fleet.judge().stopsFor(this, rollout);
         int of = life;
         fleet.time().after(chance.between(1_000, 50_000), () -> {
-            if (life == of) crash();
+            if (life != of) return;
+            if (isConnected()) stop();
+            else crash();
         });
     }
 
@@ -213,7 +230,10 @@ final class Instance implements Participant.Program {
     }
 
     private void reply(SimSession to, Answer answer) {
-        if (temper == InstanceFault.SILENT && misbehaves()) {
+        if (answer.kind() == Answer.Kind.APPLIED && abstains()) {
+            Directive commit = new Directive(Directive.Kind.COMMIT, answer.rollout(), answer.step(), 1);
+            say(to, Answer.abstain(commit, "it was broken before"));
+        } else if (temper == InstanceFault.SILENT && misbehaves()) {
             fleet.reach().mark(RolloutMarker.SILENT);
         } else if (temper == InstanceFault.LATE && misbehaves()) {
             fleet.reach().mark(RolloutMarker.LATE_VOTER);
@@ -273,7 +293,8 @@ final class Instance implements Participant.Program {
 
     @Override
     public boolean vetoes(Coordinate file, long release) {
-        return temper == InstanceFault.VETOING && drawn(file, release);
+        return fleet.judge().outcomes().isInvalid(file, release)
+                || (temper == InstanceFault.VETOING && drawn(file, release));
     }
 
     @Override

@@ -17,6 +17,8 @@ enum InstanceFault {
     REPEATING,
     /** Loses its disk after it said that it holds the value. */
     FORGETTING,
+    /** Abstains, as an instance that is starting or was broken before. */
+    ABSTAINING,
     /** Dies at any moment. */
     DYING,
     /** Says answers of an earlier step. */

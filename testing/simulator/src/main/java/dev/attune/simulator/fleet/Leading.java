@@ -3,6 +3,7 @@ package dev.attune.simulator.fleet;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.PointerMove;
@@ -45,6 +46,9 @@ final class Leading {
         final FleetCensus census = new FleetCensus();
         Optional<SortedSet<InstanceRef>> targets = Optional.empty();
         boolean polling;
+        // The last poll that no step has seen, and the revision at which it began.
+        FleetCensus.@Nullable Poll unseen;
+        long polledRevision;
     }
 
     Leading(FleetState fleet, SimDirectory directory, SimRolloutNode node, SeededRandom chance) {
@@ -100,8 +104,11 @@ final class Leading {
     private void poll(Rollout rollout, Observed known) {
         if (known.polling) return;
         known.polling = true;
+        long revision = node.revision();
         directory.poll(poll -> node.receive(() -> {
             known.polling = false;
+            known.unseen = poll;
+            known.polledRevision = revision;
             known.presence.observe(
                     fleet.centre().clockMillis(node.number()), rollout.targets().keySet(), known.census.update(poll));
             if (rollout.record().phase() != Phase.PENDING || known.targets.isPresent()) return;
@@ -116,15 +123,21 @@ final class Leading {
         Presence presence = known.presence;
         long elapsed = presence.elapsedMillis(clock, record.step());
         Map<InstanceRef, Long> restarting = presence.restartMillis(clock, rollout);
+        SortedSet<InstanceRef> concerned = Collections.emptySortedSet();
+        if (record.phase() == Phase.PENDING) concerned = known.targets.orElse(concerned);
+        else if (known.unseen != null) concerned = known.unseen.findNewcomers(rollout, known.polledRevision);
+        known.unseen = null;
         return new CoordinatorInput(
-                known.targets.orElse(Collections.emptySortedSet()),
+                concerned,
                 presence.absentMillis(clock),
                 elapsed,
                 fleet.time().now() / 1_000,
                 node.board().stands(record),
                 node.rollouts().waits(record),
                 node.rollouts().verdict(new RolloutId(record.environment(), record.number())),
-                restarting);
+                restarting,
+                presence.votedMillis(clock, rollout),
+                ClusterRules.NEWEST);
     }
 
     /**

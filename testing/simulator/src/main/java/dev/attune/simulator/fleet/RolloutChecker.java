@@ -9,6 +9,8 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.PhaseDirectives;
+import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
@@ -46,6 +48,7 @@ final class RolloutChecker {
     private final Board board = new Board();
     private final RolloutInvariants ends;
     private final RestartInvariants restarts;
+    private final OutcomeInvariants outcomes;
     private final Set<InstanceRef> failedStarts = new HashSet<>();
     private final List<Instance> fleet;
     private final Map<Coordinate, Set<Long>> decided = new TreeMap<>(Coordinates.ORDER);
@@ -58,11 +61,12 @@ final class RolloutChecker {
 
     private record Said(InstanceRef instance, long rollout, long step, Answer.Kind kind) {}
 
-    RolloutChecker(StoreOptions options, MarkerCoverage reach, List<Instance> fleet) {
+    RolloutChecker(StoreOptions options, MarkerCoverage reach, List<Instance> fleet, boolean harmless) {
         this.reach = reach;
         this.fleet = fleet;
         restarts = new RestartInvariants(board, reach, fleet);
         ends = new RolloutInvariants(board, reach, fleet, diskLost);
+        outcomes = new OutcomeInvariants(board, reach, harmless);
         store = Store.open(new InMemoryRevisionStore(), options);
         hub = new WatchHub(store);
         hub.open(new WatchSpec(KeyRange.all(), 1, false, true, true, false, 0), message -> {
@@ -74,6 +78,10 @@ final class RolloutChecker {
     /** What is committed, as of the newest entry that any server has applied. */
     Board board() {
         return board;
+    }
+
+    OutcomeInvariants outcomes() {
+        return outcomes;
     }
 
     /** Is told of each committed move of a record. */
@@ -101,6 +109,11 @@ final class RolloutChecker {
         Map<Coordinate, SimPointer> formerPointers = new HashMap<>();
         for (Event each : events) remember(each, formerRecords, formerTargets, formerPointers);
         for (Event each : events) board.changed(each);
+        for (Event each : events)
+            if (SimPointer.isKey(each.keyValue().key()))
+                outcomes.checkPointer(
+                        SimPointer.file(each.keyValue().key()),
+                        SimPointer.decode(each.keyValue().value()));
         List<RolloutRecord> moved = new ArrayList<>();
         for (Event each : events) {
             if (SimPointer.isKey(each.keyValue().key())) {
@@ -161,7 +174,9 @@ final class RolloutChecker {
             decidedForCohort.computeIfAbsent(each, none -> new HashSet<>()).add(file + "@" + pointer.cohortRelease());
         if (former == null || former.stable() == pointer.stable()) return;
         RolloutRecord by = record(Math.max(former.rollout(), pointer.rollout()));
-        boolean allowed = by.phase() == Phase.DO_COMMIT || by.phase() == Phase.ROLLING_BACK;
+        boolean allowed = by.phase() == Phase.DO_COMMIT
+                || by.phase() == Phase.ROLLING_BACK
+                || (by.phase() == Phase.PENDING && by.plan().isPublished());
         if (!allowed)
             throw new BrokenInvariant(
                     Invariant.NO_EARLY_EFFECT,
@@ -172,6 +187,7 @@ final class RolloutChecker {
         ends.requireLegal(former, next);
         if (former == null) return;
         ends.requirePointers(former, next);
+        outcomes.checkMove(former, next);
         ends.judge(former, next);
         if (next.phase() == Phase.COMMITTED) restarts.checkCommit(next);
         if (next.phase() == Phase.STAGE) requireRadius();
@@ -207,10 +223,15 @@ final class RolloutChecker {
         if (claimed == null) {
             if (target.progress().state() == InstanceState.LOST) reach.mark(RolloutMarker.COUNTED_LOST);
         } else if (!isExplainedByRestart(record, instance, target, former)
+                // The node repeats the abstention of an instance that has no accepted value to store.
+                && !(claimed == Answer.Kind.PREPARED && target.progress().abstains())
                 && !said.contains(new Said(instance, number, record.step(), claimed))) {
             throw new BrokenInvariant(Invariant.STEP_FENCED, what + " was never said");
         }
-        if (former != null && former.progress().state() == InstanceState.LOST)
+        boolean returns = former != null
+                && former.progress().dropped()
+                && target.progress().state() == InstanceState.OFFERED;
+        if (former != null && former.progress().state() == InstanceState.LOST && !returns)
             throw new BrokenInvariant(Invariant.TOTALS_ADD_UP, what + " was lost before");
     }
 
@@ -282,12 +303,21 @@ final class RolloutChecker {
                     || !(record.plan().strategy() instanceof Strategy.Progressive plan)) continue;
             int limit = plan.limit(record.at().stage(), each.targets().size());
             int using = 0;
-            for (Instance instance : fleet) if (uses(instance, record)) using++;
+            for (Instance instance : fleet)
+                if (uses(instance, record) && !isFormerCanary(instance, each, record)) using++;
             if (using > limit)
                 throw new BrokenInvariant(
                         Invariant.BLAST_RADIUS,
                         using + " instances use rollout " + record.number() + " (expected: <= " + limit + ")");
         }
+    }
+
+    /** A canary that was replaced may use the release until it gets its next update, under its old name or a new one. */
+    private static boolean isFormerCanary(Instance instance, Board.Entry entry, RolloutRecord record) {
+        Target target = entry.targets().get(instance.ref());
+        if (target == null) return true;
+        return target.progress().placement().place() != Placement.BY_HASH
+                && !PhaseDirectives.inCohort(record, instance.ref(), target.progress());
     }
 
     private static boolean uses(Instance instance, RolloutRecord record) {

@@ -58,7 +58,10 @@ final class RolloutInvariants {
             return;
         }
         boolean held = former.phase() == next.phase() && former.paused() != next.paused();
-        boolean legal = held || LEGAL.getOrDefault(former.phase(), Set.of()).contains(next.phase());
+        boolean undone =
+                next.plan().isPublished() && former.phase() == Phase.PENDING && next.phase() == Phase.ROLLING_BACK;
+        boolean legal =
+                held || undone || LEGAL.getOrDefault(former.phase(), Set.of()).contains(next.phase());
         if (!legal || next.step() != former.step() + 1)
             broken(
                     Invariant.ONE_DECISION,
@@ -100,11 +103,13 @@ final class RolloutInvariants {
             broken(Invariant.BLAST_RADIUS, "the cohort " + pointer.cohort() + " (expected: <= " + limit + " targets)");
     }
 
-    /** What must be true when the record comes to where it is. */
+    /** Checks what must be true after a move. Dropped and abstaining targets are not counted. */
     void judge(RolloutRecord former, RolloutRecord next) {
         Map<InstanceState, Integer> counts = new EnumMap<>(InstanceState.class);
         for (InstanceState each : InstanceState.values()) counts.put(each, 0);
-        for (Target each : targets(next).values()) counts.merge(each.progress().state(), 1, Integer::sum);
+        for (Target each : targets(next).values())
+            if (!each.progress().dropped() && !each.progress().abstains())
+                counts.merge(each.progress().state(), 1, Integer::sum);
         Strategy strategy = next.plan().strategy();
         if (strategy instanceof Strategy.Atomic atomic) requireQuorum(former, next, atomic.quorum(), counts);
         if (former.phase() == Phase.PRE_COMMIT && next.phase() == Phase.DO_COMMIT) requirePrepared(next);
@@ -123,8 +128,7 @@ final class RolloutInvariants {
     /** Only a checked rollout switches directly after the vote, and only when every target has accepted or is lost. */
     private void requireNoRejection(RolloutRecord next, Map<InstanceState, Integer> counts) {
         int settled = counts.getOrDefault(InstanceState.ACCEPTED, 0) + counts.getOrDefault(InstanceState.LOST, 0);
-        if (!(next.plan().strategy() instanceof Strategy.Checked)
-                || settled != targets(next).size())
+        if (!(next.plan().strategy() instanceof Strategy.Checked) || settled != sum(counts))
             broken(Invariant.QUORUM_KEPT, "rollout " + next.number() + " switches after the vote " + counts);
     }
 
@@ -143,7 +147,7 @@ final class RolloutInvariants {
                     default -> null;
                 };
         if (wanted == null || former.phase() == next.phase()) return;
-        int targets = targets(next).size();
+        int targets = sum(counts);
         int yes = counts.getOrDefault(wanted, 0);
         if (!quorum.isReached(yes, targets))
             broken(
@@ -155,7 +159,8 @@ final class RolloutInvariants {
     /** Who is stored as prepared holds the value, unless its disk was taken from it (R3). */
     private void requirePrepared(RolloutRecord record) {
         targets(record).forEach((ref, target) -> {
-            if (target.progress().state() != InstanceState.PREPARED) return;
+            if (target.progress().state() != InstanceState.PREPARED
+                    || target.progress().abstains()) return;
             for (Instance each : fleet) {
                 boolean holds = each.disk().staged().containsKey(record.number());
                 if (each.ref().equals(ref) && !holds && !diskLost.contains(each))
@@ -222,6 +227,10 @@ final class RolloutInvariants {
                             : RolloutMarker.COMMITTED_IMMEDIATE);
         }
         if (record.plan().files().size() > 1) reach.mark(RolloutMarker.COMMITTED_SEVERAL_FILES);
+    }
+
+    private static int sum(Map<InstanceState, Integer> counts) {
+        return counts.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     private Map<InstanceRef, Target> targets(RolloutRecord record) {

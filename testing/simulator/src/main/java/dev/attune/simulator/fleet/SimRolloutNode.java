@@ -245,6 +245,14 @@ final class SimRolloutNode {
         advance();
     }
 
+    void departed(SimSession session) {
+        if (sessions.remove(session.id()) == null) return;
+        agent.unsubscribed(session.id());
+        if (fleet.parts().noticesStops())
+            agent.departed("prod", session.ref(), fleet.time().now() / 1_000);
+        advance();
+    }
+
     void startFailed(SimSession session) {
         agent.startFailed("prod", session.ref(), "cannot");
         advance();

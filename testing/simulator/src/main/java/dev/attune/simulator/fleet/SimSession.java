@@ -78,6 +78,12 @@ final class SimSession {
         time.after(latency, () -> node.receive(() -> node.startFailed(this)));
     }
 
+    /** Ends the session on purpose. The node learns that before it notices that the connection is gone. */
+    void depart() {
+        closed = true;
+        time.after(latency, () -> node.receive(() -> node.departed(this)));
+    }
+
     /** Ends it: what is under way is lost, and each side notices in its own time. */
     void close() {
         if (closed) return;

@@ -48,6 +48,12 @@ public enum Invariant {
     STEP_FENCED,
     /** A rollout went on although not enough targets went along. */
     QUORUM_KEPT,
+    /** A rollback undid a write that had been acknowledged (R14). */
+    SUCCESS_IS_FINAL,
+    /** A value that every instance rejects became current although an instance could have voted (R13). */
+    INVALID_IS_REFUSED,
+    /** A valid release failed although nothing happened but orderly stops and abstentions (R15). */
+    STOPS_ARE_HARMLESS,
     /** A rollout left out an instance that was connected to a node with a lease (R11). */
     EVERY_INSTANCE_ASKED,
     /** A target has no terminal state at the end, or a second one (R9). */

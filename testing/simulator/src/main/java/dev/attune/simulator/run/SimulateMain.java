@@ -138,7 +138,7 @@ public final class SimulateMain implements Callable<Integer> {
 
     private int campaign() throws InterruptedException {
         SeedSummary summary = new SeedSummary();
-        SeedRunner campaign = new SeedRunner(each -> simulated().run(each, null), threads, violations);
+        SeedRunner campaign = new SeedRunner(this::runAndReport, threads, violations);
         long begun = System.nanoTime();
         Thread bar = new Thread(() -> draw(summary, begun), "progress");
         bar.setDaemon(true);
@@ -147,10 +147,19 @@ public final class SimulateMain implements Callable<Integer> {
         bar.interrupt();
         bar.join();
         double seconds = (System.nanoTime() - begun) / 1e9;
-        for (SeedResult failed : summary.failures()) err.print(Report.failure(failed, simulated()));
         if (output.equals("json")) out.println(Report.json(summary, seconds));
         else out.print(Report.text(summary, seconds, simulated()));
         return summary.failures().isEmpty() ? 0 : 1;
+    }
+
+    /** Prints a failure at once, because a long run may be interrupted. */
+    private SeedResult runAndReport(long each) {
+        SeedResult result = simulated().run(each, null);
+        if (!result.passed()) {
+            err.print((interactive ? "\r\u001B[K" : "") + Report.failure(result, simulated()));
+            err.flush();
+        }
+        return result;
     }
 
     private void draw(SeedSummary summary, long begun) {

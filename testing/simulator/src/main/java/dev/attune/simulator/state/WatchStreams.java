@@ -55,6 +55,16 @@ public final class WatchStreams {
     /** The server is gone, and with it every watch and what their queues held. */
     public void crash() {
         life++;
+        disconnectAll();
+    }
+
+    /** Ends every watch while the server keeps running. */
+    public void closeAll() {
+        for (Stream stream : open) hub.cancel(stream.id);
+        disconnectAll();
+    }
+
+    private void disconnectAll() {
         for (Stream stream : List.copyOf(open)) {
             stream.over = true;
             time.after(chance.between(1_000, 50_000), stream.listener::closed);

@@ -64,6 +64,10 @@ public final class SimCluster {
         world.retireRemoved();
     }
 
+    public boolean isMember(int number) {
+        return world.isMember(world.all().get(number));
+    }
+
     public SimServers cluster() {
         return world;
     }

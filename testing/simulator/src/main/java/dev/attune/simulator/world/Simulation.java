@@ -126,6 +126,7 @@ public final class Simulation {
         @Override
         public String missing() {
             world.retireRemoved();
+            world.closeWatchesOfNonMembers();
             if (history.answered() < wanted) return "no answers";
             if (!stopped) {
                 clients.forEach(SimClient::stop);

@@ -265,6 +265,15 @@ final class World implements SimServers {
     }
 
     /**
+     * Ends the watches on servers that are no members. Such a server keeps running while a change that adds it lies on some disk, but it
+     * learns nothing. A real node in that state is not ready, so clients are sent elsewhere.
+     */
+    void closeWatchesOfNonMembers() {
+        for (Server server : servers)
+            if (!isMember(server) && server.isUp()) server.watches().closeAll();
+    }
+
+    /**
      * Whether a server is no member and the operator was told so, or could have asked: that is when an entry behind the
      * change is chosen.
      */

@@ -5,6 +5,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.agent.Agent;
 import dev.attune.rollout.agent.InstanceWrite;
+import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.FilePointerState;
@@ -22,7 +23,9 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.simulator.judge.Invariant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -129,6 +132,38 @@ enum FleetMutant {
             },
             Invariant.QUORUM_KEPT,
             Invariant.TOTALS_ADD_UP),
+    /** A rollout that waited in the queue rolls back to the release that was current when it was created. */
+    ROLLS_BACK_TOO_FAR(RollsBackTooFar::new, Invariant.SUCCESS_IS_FINAL),
+    /** A checked rollout takes the silence of all instances for consent. */
+    SILENCE_IS_CONSENT(
+            () -> new FleetParts() {
+                @Override
+                public Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
+                    return Coordinator.step(
+                            rollout,
+                            new CoordinatorInput(
+                                    around.concerned(),
+                                    around.absentMillis(),
+                                    around.elapsedMillis(),
+                                    around.nowMillis(),
+                                    around.files(),
+                                    around.waits(),
+                                    around.verdict(),
+                                    around.restartMillis(),
+                                    around.votedMillis(),
+                                    new ClusterRules(true, false)));
+                }
+            },
+            Invariant.INVALID_IS_REFUSED),
+    /** An orderly stop counts as a crash. */
+    STOP_IS_CRASH(
+            () -> new FleetParts() {
+                @Override
+                public boolean noticesStops() {
+                    return false;
+                }
+            },
+            Invariant.STOPS_ARE_HARMLESS),
     /** The last phase does not wait for the instances. */
     ENDS_EARLY(EndsEarly::new, Invariant.TOTALS_ADD_UP, Invariant.QUORUM_KEPT),
     /** An answer is written though the rollout has moved on. */
@@ -201,6 +236,27 @@ enum FleetMutant {
                     pointers.add(new PointerMove(
                             pointer.from(), pointer.stable(), pointer.rollout(), pointer.cohortRelease(), cohort));
                 }
+                return new Transition.Move(move.next(), pointers, move.exact());
+            });
+        }
+    }
+
+    private static final class RollsBackTooFar implements FleetParts {
+        private final Map<Long, List<FileMove>> whenQueued = new HashMap<>();
+
+        @Override
+        public Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
+            RolloutRecord record = rollout.record();
+            if (record.phase() == Phase.QUEUED)
+                whenQueued.put(record.number(), record.plan().files());
+            List<FileMove> files =
+                    whenQueued.getOrDefault(record.number(), record.plan().files());
+            return Coordinator.step(rollout, around).map(each -> {
+                if (!(each instanceof Transition.Move move) || move.next().phase() != Phase.ROLLING_BACK) return each;
+                List<PointerMove> pointers = new ArrayList<>();
+                for (int i = 0; i < files.size(); i++)
+                    pointers.add(PointerMove.ofAll(
+                            move.pointers().get(i).from(), files.get(i).before(), record.number()));
                 return new Transition.Move(move.next(), pointers, move.exact());
             });
         }

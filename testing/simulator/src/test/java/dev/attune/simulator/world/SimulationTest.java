@@ -41,6 +41,11 @@ final class SimulationTest {
     }
 
     @Test
+    void a_watch_on_a_server_that_was_never_admitted_moves_to_a_member() {
+        assertThat(Simulation.run(1_055_638_312L).failure()).isNull();
+    }
+
+    @Test
     void one_seed_run_twice_does_the_same() {
         for (long seed : List.of(3L, 77L, 4_711L)) {
             SeedResult first = Simulation.run(seed);

@@ -19,7 +19,6 @@ import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
@@ -309,7 +308,7 @@ final class ClimbIteration {
         if (rollout == null) return new ClimbTick.Trial(ClimbTick.NOT_YET, 0, 0, spoilt);
         long applied = rollout.record().phase() == Phase.STAGE ? 0 : ClimbTick.NOT_YET;
         for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
-            if (!PhaseDirectives.inCohort(rollout.record(), each.getKey())) continue;
+            if (!rollout.isCanary(each.getKey())) continue;
             boolean has = each.getValue().progress().state() == InstanceState.APPLIED;
             applied = has ? Math.max(applied, each.getValue().progress().timeMillis()) : ClimbTick.NOT_YET;
             if (!has) break;
@@ -319,8 +318,8 @@ final class ClimbIteration {
     }
 
     private static int group(Rollout rollout, boolean candidates) {
-        return (int) rollout.targets().keySet().stream()
-                .filter(each -> PhaseDirectives.inCohort(rollout.record(), each) == candidates)
+        return (int) rollout.listRemaining().stream()
+                .filter(each -> rollout.isCanary(each) == candidates)
                 .count();
     }
 
@@ -339,12 +338,7 @@ final class ClimbIteration {
         for (String each : connected.cohorts().keySet()) {
             InstanceRef instance = new InstanceRef(policy.id().application(), each);
             if (!rollout.targets().containsKey(instance)) sides.put(each, ComparisonSide.OTHER);
-            else
-                sides.put(
-                        each,
-                        PhaseDirectives.inCohort(rollout.record(), instance)
-                                ? ComparisonSide.CANARY
-                                : ComparisonSide.BASELINE);
+            else sides.put(each, rollout.isCanary(instance) ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
         }
         return new ConnectedInstances(sides);
     }

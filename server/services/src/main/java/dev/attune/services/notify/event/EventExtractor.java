@@ -19,6 +19,7 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.services.notify.event.Notification.ReleasedFile;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -231,13 +232,8 @@ public final class EventExtractor {
         Map<String, String> labels =
                 Map.of("author", author, "rollout", Long.toString(rollout.number()), "outcome", outcome);
         Notification notification = create(EventType.ROLLOUT_ENDED, scope, summary, labels);
-        found.add(
-                new Occurrence.RolloutEnded(notification.withMessage(withoutInstanceText(rollout.reason())), rollout));
-    }
-
-    /** Cuts the reason where it quotes an instance, which it does after the instance's state, as in {@code i1 REJECTED: text}. */
-    private static String withoutInstanceText(String reason) {
-        return reason.replaceFirst("(?s)( [A-Z_]+): .*", "$1");
+        found.add(new Occurrence.RolloutEnded(
+                notification.withMessage(RolloutReasons.withoutInstanceText(rollout.reason())), rollout));
     }
 
     private void addAlert(String environment, String application, String policy, String kind, String message) {

@@ -1,0 +1,169 @@
+package dev.attune.rollout.coordinate;
+
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.CohortOrder;
+import dev.attune.rollout.record.InstanceProgress;
+import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.PhaseDirectives;
+import dev.attune.rollout.record.Placement;
+import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.Target;
+import dev.attune.rollout.rules.FleetRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Keeps a stage supplied with canaries while instances stop, abstain and connect. It sees one rollout at one moment. */
+final class CanaryReplacement {
+    // A bound moves by one to close a vacancy, and must not reach the next place that way.
+    private static final long PLACE_SPACING = 1 << 20;
+    // A large stage tolerates the loss of a tenth of its canaries. Otherwise an autoscaler would keep it from ever
+    // ending.
+    private static final int TOLERATED_SHARE = 10;
+    // The number of canaries that may stop or abstain by chance, however small the stage is.
+    private static final int COINCIDENCES = 3;
+
+    private final Rollout rollout;
+    private final RolloutRecord record;
+    private final Strategy.Progressive plan;
+    private final CoordinatorInput input;
+
+    CanaryReplacement(Rollout rollout, Strategy.Progressive plan, CoordinatorInput input) {
+        this.rollout = rollout;
+        this.record = rollout.record();
+        this.plan = plan;
+        this.input = input;
+    }
+
+    /** Returns the next step of a replacement; empty if the stage has the canaries that it can get. */
+    Optional<Transition> step() {
+        if (!rollout.isFleetChanging()) return deferAbstainers();
+        return enrolNewcomers().or(this::restartStage).or(this::deferAbstainers);
+    }
+
+    /** Makes targets of the instances that have connected since the rollout began. They are the last to become canaries. */
+    private Optional<Transition> enrolNewcomers() {
+        if (!input.rules().dropsTargets() || input.concerned().isEmpty()) return Optional.empty();
+        long place = Math.max(0, record.at().bound());
+        for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
+            long taken = CohortOrder.of(record, each.getKey(), each.getValue().progress());
+            if (taken != Placement.LAST) place = Math.max(place, taken);
+        }
+        List<InstanceChange> changes = new ArrayList<>();
+        for (InstanceRef each : input.concerned()) {
+            Target known = rollout.targets().get(each);
+            if (known != null && !mayReturn(each, known.progress())) continue;
+            place += PLACE_SPACING;
+            Placement history =
+                    known == null ? Placement.INITIAL : known.progress().placement();
+            InstanceProgress offered = new InstanceProgress(InstanceState.OFFERED, "", record.step(), input.nowMillis())
+                    .withPlacement(history.withPlace(place));
+            changes.add(new InstanceChange(each, offered, known == null ? 0 : known.revision()));
+        }
+        return Moves.mark(changes);
+    }
+
+    /** An instance that the files still name as a canary has the release, so it cannot be part of the baseline. */
+    private boolean mayReturn(InstanceRef instance, InstanceProgress progress) {
+        return progress.dropped()
+                && !FleetRules.isVacancy(record, progress)
+                && !input.absentMillis().containsKey(instance);
+    }
+
+    /** Starts the stage again if too many of its canaries are gone, so that its time and its guards cover their replacements. */
+    private Optional<Transition> restartStage() {
+        int stage = record.at().stage();
+        StageCohort present = StageCohort.remaining(rollout);
+        StageCohort wanted = StageCohort.of(rollout, plan, stage);
+        int size = wanted.members().size();
+        long vacancies = StageCohort.countVacancies(rollout);
+        boolean vacated = vacancies * TOLERATED_SHARE > present.members().size() + vacancies;
+        if (record.paused()) return vacated ? Optional.of(pause(present, record.reason())) : Optional.empty();
+        if (vacated && areStopsSuspicious(present.members().size() + vacancies, vacancies)) {
+            String why = "canaries keep shutting down while the other instances do not; the release may be the cause";
+            return Optional.of(
+                    plan.undecided() == Strategy.Progressive.Undecided.UNDO
+                            ? Moves.back(rollout, why, input.nowMillis())
+                            : pause(present, why));
+        }
+        if (!vacated && (size - present.members().size()) * TOLERATED_SHARE <= size) return Optional.empty();
+        String why = size == 0
+                ? "the stage waits for an instance to connect"
+                : "the stage started again with other canaries";
+        return dropAbsent().or(() -> Optional.of(Moves.assignCohort(rollout, stage, wanted, why, input.nowMillis())));
+    }
+
+    /** Takes the release from the dropped canaries, and gives it to nobody else. */
+    private Transition pause(StageCohort present, String why) {
+        Transition.Move move = Moves.assignCohort(rollout, record.at().stage(), present, why, input.nowMillis());
+        RolloutRecord next = move.next();
+        return new Transition.Move(
+                new RolloutRecord(next.number(), next.plan(), next.at(), true, why, next.targets(), next.times()),
+                move.pointers(),
+                move.exact());
+    }
+
+    /**
+     * A deployment stops canaries and other instances alike. If canaries stop more than twice as often as their share explains,
+     * replacing them would take the release through the fleet one instance at a time.
+     */
+    private boolean areStopsSuspicious(long canaries, long vacancies) {
+        long canaryStops = 0;
+        long otherStops = 0;
+        for (Target each : rollout.targets().values()) {
+            canaryStops += each.progress().placement().canaryStops();
+            otherStops += each.progress().placement().otherStops();
+        }
+        long others = Math.max(1, rollout.listRemaining().size() + vacancies - canaries);
+        return canaryStops > COINCIDENCES + 2 * (otherStops + 1) * canaries / others;
+    }
+
+    /** Moves abstaining canaries to the end of the rollout, as far as other instances can take their places. */
+    private Optional<Transition> deferAbstainers() {
+        List<Map.Entry<InstanceRef, Target>> abstaining = rollout.targets().entrySet().stream()
+                .filter(each -> each.getValue().progress().abstains()
+                        && each.getValue().progress().state() == InstanceState.APPLIED
+                        && !each.getValue().progress().restarted())
+                .toList();
+        if (abstaining.isEmpty() || record.paused() || !input.rules().dropsTargets()) return Optional.empty();
+        int canaries = StageCohort.remaining(rollout).members().size();
+        long deferred = rollout.targets().values().stream()
+                .map(Target::progress)
+                .filter(each -> !each.dropped() && each.placement().place() == Placement.LAST)
+                .count();
+        long candidates = rollout.listRemaining().size() - canaries - deferred;
+        // If the whole fleet abstains, trying every instance would not help.
+        long allowed = Math.min(candidates, Math.max(COINCIDENCES, canaries) - deferred);
+        return Moves.mark(abstaining.stream()
+                .limit(Math.max(0, allowed))
+                .map(each -> defer(each.getKey(), each.getValue()))
+                .toList());
+    }
+
+    private InstanceChange defer(InstanceRef instance, Target target) {
+        InstanceProgress progress = target.progress();
+        InstanceProgress next = progress.advance(
+                        InstanceState.OFFERED, progress.reason(), record.step(), input.nowMillis())
+                .withPlacement(progress.placement().withPlace(Placement.LAST));
+        return new InstanceChange(instance, next, target.revision());
+    }
+
+    /** Drops the disconnected targets that do not have the release. Call it before more instances get it, or they would count as lost. */
+    Optional<Transition> dropAbsent() {
+        if (!input.rules().dropsTargets()) return Optional.empty();
+        List<InstanceChange> changes = new ArrayList<>();
+        for (InstanceRef each : input.absentMillis().keySet()) {
+            Target target = rollout.targets().get(each);
+            if (target == null
+                    || target.progress().state().isRefusal()
+                    || PhaseDirectives.inCohort(record, each, target.progress())) continue;
+            String why = "it was disconnected before it got the release";
+            changes.add(new InstanceChange(
+                    each, FleetRules.drop(record, each, target.progress(), why, input.nowMillis()), target.revision()));
+        }
+        return Moves.mark(changes);
+    }
+}

@@ -1,0 +1,12 @@
+package dev.attune.rollout.coordinate;
+
+/**
+ * The rules that depend on the cluster instead of the rollout.
+ *
+ * @param dropsTargets whether every node can read dropped and replaced targets. Until then, a silent target counts as lost
+ * @param silenceRefuses whether a checked rollout is aborted if no instance of an application votes
+ */
+public record ClusterRules(boolean dropsTargets, boolean silenceRefuses) {
+    /** The rules of a new cluster. */
+    public static final ClusterRules NEWEST = new ClusterRules(true, true);
+}

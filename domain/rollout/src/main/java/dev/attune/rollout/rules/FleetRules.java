@@ -1,0 +1,172 @@
+package dev.attune.rollout.rules;
+
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.InstanceProgress;
+import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.PhaseDirectives;
+import dev.attune.rollout.record.Placement;
+import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/**
+ * Decides what the behavior of an instance means for a rollout. A timer only limits waiting, and never stands for a response. An instance
+ * counts against a release only if the release may have made it worse.
+ *
+ * <pre>
+ * the instance             checked                    atomic               staged
+ * rejects or fails         fails the rollout          counts against the   counts against the tolerance
+ *                                                     quorum
+ * is silent                is left out, but each      counts against the   counts against the tolerance if it has
+ *                          application must vote      quorum               the release, and is otherwise dropped
+ * stops in an orderly way  is dropped                 is dropped           is dropped; a canary is replaced
+ * abstains                 is named, and neither consents nor vetoes       the same; a canary is replaced
+ * </pre>
+ *
+ * A restarted instance that fails or stays silent fails every rollout, because the next restart would fail as well. An instance that was
+ * broken before the release arrives here as an abstention, and one that only observes is never a target.
+ */
+public final class FleetRules {
+    private static final String STOPPED = "it shut down; the rollout goes on without it";
+
+    private FleetRules() {}
+
+    /**
+     * Returns why the rollout must be aborted or rolled back; empty if it can go on.
+     *
+     * @param overdue the targets that count as silent although they are not stored as lost yet, with their progress when they are
+     */
+    public static Optional<String> findFailure(Rollout rollout, Map<InstanceRef, InstanceProgress> overdue) {
+        List<String> refused = new ArrayList<>();
+        List<String> lost = new ArrayList<>();
+        int voters = 0;
+        for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
+            InstanceProgress progress =
+                    overdue.getOrDefault(each.getKey(), each.getValue().progress());
+            if (progress.dropped() || progress.abstains()) continue;
+            voters++;
+            if (!progress.state().isRefusal()) continue;
+            String reason = RolloutReasons.describe(each.getKey(), progress);
+            if (progress.restarted()) return Optional.of(reason);
+            (progress.state() == InstanceState.LOST ? lost : refused).add(reason);
+        }
+        if (isTolerated(rollout.record().plan().strategy(), refused.size(), lost.size(), voters))
+            return Optional.empty();
+        // A rejection explains more than a lost connection.
+        return Optional.of(refused.isEmpty() ? lost.get(0) : refused.get(0));
+    }
+
+    private static boolean isTolerated(Strategy strategy, int refused, int lost, int voters) {
+        return strategy.match(new Strategy.Cases<Boolean>() {
+            @Override
+            public Boolean checked(Strategy.Checked checked) {
+                return refused == 0;
+            }
+
+            @Override
+            public Boolean atomic(Strategy.Atomic atomic) {
+                return atomic.quorum().isReachable(refused + lost, voters);
+            }
+
+            @Override
+            public Boolean progressive(Strategy.Progressive progressive) {
+                return refused <= progressive.tolerance().refusedMax()
+                        && lost <= progressive.tolerance().lostMax();
+            }
+
+            @Override
+            public Boolean immediate(Strategy.Immediate immediate) {
+                return true;
+            }
+        });
+    }
+
+    /** Returns the applications without a vote, of which a target in this state could have given one. An abstention is no vote. */
+    public static SortedSet<String> listUnvoted(Rollout rollout, InstanceState state) {
+        SortedSet<String> applications = listApplications(rollout, (instance, progress) -> progress.state() == state);
+        applications.removeAll(
+                listApplications(rollout, (instance, progress) -> progress.state() == InstanceState.ACCEPTED));
+        return applications;
+    }
+
+    private static SortedSet<String> listApplications(
+            Rollout rollout, BiPredicate<InstanceRef, InstanceProgress> wanted) {
+        SortedSet<String> applications = new TreeSet<>();
+        rollout.targets().forEach((instance, target) -> {
+            InstanceProgress progress = target.progress();
+            if (!progress.dropped() && !progress.abstains() && wanted.test(instance, progress))
+                applications.add(instance.application());
+        });
+        return applications;
+    }
+
+    /** Returns whether the present phase needs a target to be connected, so that a long absence counts as silence. */
+    public static boolean needsConnection(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        if (record.phase() == Phase.STAGE) return PhaseDirectives.mustStayUp(record, instance, progress);
+        boolean voting = record.phase() == Phase.CAN_COMMIT || record.phase() == Phase.PRE_COMMIT;
+        // Except in a checked rollout, the switch also depends on the instances that have voted.
+        if (voting && !(record.plan().strategy() instanceof Strategy.Checked))
+            return !progress.state().isRefusal();
+        return PhaseDirectives.of(record, instance, progress).isPresent()
+                || progress.state() == InstanceState.RESTART_PENDING
+                || PhaseDirectives.mustStayUp(record, instance, progress);
+    }
+
+    /** Returns whether a silent target is dropped instead of counting against the release. */
+    public static boolean isSilenceHarmless(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        if (record.phase().isUndo() || progress.restarted()) return false;
+        boolean hasRelease = record.phase() == Phase.DO_COMMIT || PhaseDirectives.inCohort(record, instance, progress);
+        return progress.abstains() || (record.plan().strategy() instanceof Strategy.Progressive && !hasRelease);
+    }
+
+    /** Returns the progress of a target after an orderly stop; empty if the stop changes nothing. */
+    public static Optional<InstanceProgress> afterStop(
+            Rollout rollout, InstanceRef instance, InstanceProgress progress, long nowMillis) {
+        RolloutRecord record = rollout.record();
+        boolean finished = progress.state().isRefusal()
+                || progress.state() == InstanceState.REVERTED
+                || (record.phase() == Phase.DO_COMMIT
+                        && progress.state() == InstanceState.APPLIED
+                        && !progress.restarted());
+        if (finished || isRestarting(rollout, instance)) return Optional.empty();
+        InstanceProgress dropped = drop(record, instance, progress, STOPPED, nowMillis);
+        if (record.phase() != Phase.STAGE) return Optional.of(dropped);
+        boolean canary = PhaseDirectives.inCohort(record, instance, progress);
+        return Optional.of(dropped.withPlacement(dropped.placement().withStop(canary)));
+    }
+
+    /** One process is several targets if it subscribes to several applications. */
+    private static boolean isRestarting(Rollout rollout, InstanceRef instance) {
+        return rollout.targets().entrySet().stream()
+                .anyMatch(each -> each.getValue().progress().state() == InstanceState.RESTARTING
+                        && each.getKey().id().equals(instance.id()));
+    }
+
+    /** Returns the progress of a target that the rollout goes on without. */
+    public static InstanceProgress drop(
+            RolloutRecord record, InstanceRef instance, InstanceProgress progress, String reason, long nowMillis) {
+        Placement placement = PhaseDirectives.inCohort(record, instance, progress)
+                ? progress.placement().withPlace(record.at().bound())
+                : progress.placement();
+        return new InstanceProgress(InstanceState.LOST, reason, record.step(), nowMillis, false, true, placement);
+    }
+
+    /**
+     * Returns whether the files still name a dropped target as a canary. A dropped canary takes the cohort's bound as its place, and
+     * the bound moves when the cohort is next written.
+     */
+    public static boolean isVacancy(RolloutRecord record, InstanceProgress progress) {
+        return progress.dropped()
+                && record.at().bound() >= 0
+                && progress.placement().place() == record.at().bound();
+    }
+}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
@@ -11,7 +12,11 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.context.support.GenericApplicationContext;
 
 class ServiceRegistrationsTest {
-    static class Entry extends DefaultServiceInstance implements Registration {}
+    static class Entry extends DefaultServiceInstance implements Registration {
+        Entry() {
+            super("orders-1", "orders", "127.0.0.1", 8080, false, Map.of());
+        }
+    }
 
     static class Registry implements ServiceRegistry<Entry> {
         final List<Entry> removed = new ArrayList<>();

@@ -394,8 +394,8 @@ final class ConfigFeed extends Stream {
     }
 
     private @Nullable Notification checkAndActivate(ConfigSnapshot next) {
-        Verdict verdict = rollouts.findDecided(current, next)
-                .map(decided -> new Verdict(decided, ""))
+        UpdateVerdict verdict = rollouts.findDecided(current, next)
+                .map(decided -> new UpdateVerdict(decided, ""))
                 .orElseGet(() -> judge(next));
         if (verdict.isAccepted()) return putInForce(verdict.state());
         String reason = verdict.reason();
@@ -419,12 +419,12 @@ final class ConfigFeed extends Stream {
                 next.revision(), releases, reason, resources.clock().millis());
     }
 
-    private Verdict judge(ConfigSnapshot next) {
+    private UpdateVerdict judge(ConfigSnapshot next) {
         boolean mayHaveFailed = findLastWorking(next) != null
                 || (role == SubscriptionRole.SUPERVISOR && current.source() == ConfigSource.SNAPSHOT);
         Optional<String> failed = mayHaveFailed ? working.findEarlierFailure(next, clusterId()) : Optional.empty();
-        return failed.map(reason -> new Verdict(next, reason))
-                .orElseGet(() -> Verdict.of(current, findRejected(), next, voting::ask));
+        return failed.map(reason -> new UpdateVerdict(next, reason))
+                .orElseGet(() -> UpdateVerdict.of(current, findRejected(), next, voting::ask));
     }
 
     /** Returns the cached state that a supervisor starts with if it rejects the first snapshot of the server. */

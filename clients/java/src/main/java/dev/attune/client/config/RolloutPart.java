@@ -159,7 +159,7 @@ final class RolloutPart {
 
     private void vote(Act.Ask<ConfigSnapshot> ask) {
         votingOnRestart = restarts.stopsProcess() && ask.directive().restarts().includes(RestartScope.CHANGED);
-        Verdict verdict = judge(ask.trial(), voting::ask);
+        UpdateVerdict verdict = judge(ask.trial(), voting::ask);
         HeldBack held = verdict.state().heldBack();
         String reason = verdict.isAccepted() && votingOnRestart && !held.isEmpty()
                 ? "a restart would load a value that was rejected earlier: " + held.reason()
@@ -176,8 +176,9 @@ final class RolloutPart {
         else acts.forEach(this::carryOut);
     }
 
-    private Verdict judge(ConfigSnapshot trial, Function<ConfigChange, String> validators) {
-        return Verdict.of(subscription.current().get(), subscription.rejected().get(), trial, validators);
+    private UpdateVerdict judge(ConfigSnapshot trial, Function<ConfigChange, String> validators) {
+        return UpdateVerdict.of(
+                subscription.current().get(), subscription.rejected().get(), trial, validators);
     }
 
     private void voteOnDryRun(Act.Ask<ConfigSnapshot> ask) {
@@ -192,7 +193,7 @@ final class RolloutPart {
             subscription.say().accept(Answer.abstain(ask.directive(), "it has no check without side effects"));
             return;
         }
-        Verdict verdict = judge(ask.trial(), change -> voting.ask(change, guards));
+        UpdateVerdict verdict = judge(ask.trial(), change -> voting.ask(change, guards));
         List<Act<ConfigSnapshot>> acts;
         synchronized (this) {
             acts = core.voted(ask.directive(), verdict.state(), verdict.reason());

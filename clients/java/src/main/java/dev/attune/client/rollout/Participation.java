@@ -4,7 +4,6 @@ import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -358,7 +357,7 @@ public final class Participation<S> {
         if (talk != null) return talk;
         talk = new Talk<>();
         talks.put(rollout, talk);
-        Map<Group, Integer> sizes = new HashMap<>();
+        Map<Group, Integer> sizes = new LinkedHashMap<>();
         talks.entrySet().forEach(each -> sizes.merge(Group.of(each), 1, Integer::sum));
         talks.entrySet().removeIf(each -> {
             Group group = Group.of(each);

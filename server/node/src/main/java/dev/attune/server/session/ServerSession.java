@@ -424,8 +424,7 @@ final class ServerSession implements ClientFrame.Handler {
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted =
                     services.subscriptions().subscribe(principal, criteria);
             InstanceRegistry instances = services.fleet().instances();
-            boolean observes =
-                    frame.isObserver() || principal.rights().onlyObserves(spec.environment(), spec.application());
+            boolean observes = frame.isObserver() || instances.isObserver(principal, spec);
             InstanceRegistry.Entry entry = observes
                     ? instances.follows(principal, spec, criteria.files())
                     : instances.joined(principal, spec, criteria.files(), frame.votes());

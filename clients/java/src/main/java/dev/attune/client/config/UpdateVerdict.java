@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the snapshot that was judged last, which may hold back earlier rejected changes
  * @param reason why it was rejected; empty if it was accepted
  */
-record Verdict(ConfigSnapshot state, String reason) {
+record UpdateVerdict(ConfigSnapshot state, String reason) {
     /**
      * Judges a snapshot. If that fails while an earlier update is rejected, judges it again without that update's changes. The whole
      * snapshot comes first, because a change of one key can repair another.
@@ -17,18 +17,18 @@ record Verdict(ConfigSnapshot state, String reason) {
      * @param rejected the latest snapshot before {@code next}, unless all of it is active
      * @param validators returns the reason to reject a change, or an empty text
      */
-    static Verdict of(
+    static UpdateVerdict of(
             ConfigSnapshot active,
             @Nullable ConfigSnapshot rejected,
             ConfigSnapshot next,
             Function<ConfigChange, String> validators) {
         String reason = validators.apply(new ConfigChange(active, next));
         if (reason.isEmpty() || rejected == null || active.source() == ConfigSource.NONE || rejected.showsSameAs(next))
-            return new Verdict(next, reason);
+            return new UpdateVerdict(next, reason);
         HeldBack held = HeldBack.find(active, rejected, next, reason);
-        if (held.isEmpty()) return new Verdict(next, reason);
+        if (held.isEmpty()) return new UpdateVerdict(next, reason);
         ConfigSnapshot partial = next.holdBack(held);
-        return new Verdict(partial, validators.apply(new ConfigChange(active, partial)));
+        return new UpdateVerdict(partial, validators.apply(new ConfigChange(active, partial)));
     }
 
     boolean isAccepted() {

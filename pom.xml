@@ -61,7 +61,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <slf4j.version>2.0.17</slf4j.version>
     <netty.version>4.2.21.Final</netty.version>
-    <vertx.version>5.1.10</vertx.version>
+    <vertx.version>5.2.3</vertx.version>
     <protobuf.version>4.33.6</protobuf.version>
     <jraft.version>1.4.1</jraft.version>
     <h2.version>2.4.240</h2.version>
@@ -229,6 +229,27 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+        <plugin>
+          <!-- Sets attune.build to the version and the commit, or to the version alone without Git or a .git of this project. -->
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
+          <executions>
+            <execution>
+              <id>find-commit</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
+              <configuration>
+                <exportAntProperties>true</exportAntProperties>
+                <target xmlns:if="ant:if">
+                  <available property="git.found" file="${project.basedir}/../../.git"/>
+                  <exec if:set="git.found" executable="git" failifexecutionfails="false" resultproperty="git.result" outputproperty="git.commit" errorproperty="git.error">
+                    <arg value="--git-dir=${project.basedir}/../../.git"/><arg line="rev-parse --short=8 HEAD"/>
+                  </exec>
+                  <condition property="attune.build" value="${project.version}+${git.commit}" else="${project.version}">
+                    <equals arg1="${git.result}" arg2="0"/>
+                  </condition>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>

@@ -56,6 +56,11 @@
     <!-- What the build generates code from is published with it. -->
     <resources><resource><directory>src/main/proto</directory></resource><resource><directory>src/main/resources</directory></resource></resources>
     <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <configuration><archive><manifestEntries><Implementation-Version>${attune.build}</Implementation-Version></manifestEntries></archive></configuration>
+      </plugin>
       <plugin>
         <!-- Most of these tests wait for nodes. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>

@@ -15,6 +15,8 @@ final class ListenerOptions {
     private static final int URL_BYTES_MAX = 8 << 10;
     private static final int WEB_SOCKET_MESSAGE_BYTES_MAX = Route.BODY_BYTES_CAP + (64 << 10);
     private static final int STREAMS_MAX = 200;
+    // The default of HTTP/2. The library's own lets each client send 16 MiB that no memory pool has admitted.
+    private static final int WINDOW_BYTES = 65_535;
 
     // Programs cancel calls all the time, and a connection carries the watches of many. A flood sends thousands a
     // second.
@@ -40,11 +42,12 @@ final class ListenerOptions {
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setCompressionSupported(false)
                 .setDecompressionSupported(false)
+                .setHttp2ConnectionWindowSize(-1)
                 .setHttp2RstFloodMaxRstFramePerWindow(RESETS_MAX)
                 .setHttp2RstFloodWindowDuration(RESETS_SECONDS)
                 .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
         table.webSockets().forEach(each -> each.subprotocols().forEach(server::addWebSocketSubProtocol));
-        server.getInitialSettings().setMaxConcurrentStreams(STREAMS_MAX).setMaxHeaderListSize(HEADER_BYTES_MAX);
+        server.getInitialSettings().setInitialWindowSize(WINDOW_BYTES).setMaxConcurrentStreams(STREAMS_MAX).setMaxHeaderListSize(HEADER_BYTES_MAX);
         if (options.tls().isEmpty()) return server;
         return server.setSsl(true)
                 // On the event loops, a burst of handshakes would delay the heartbeats of connected clients until they

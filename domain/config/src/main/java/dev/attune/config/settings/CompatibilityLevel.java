@@ -1,5 +1,6 @@
 package dev.attune.config.settings;
 
+import java.util.Comparator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -100,6 +101,7 @@ public record CompatibilityLevel(int number) {
     public List<Behavior> listAddedBy(CompatibilityLevel higher) {
         return Arrays.stream(Behavior.values())
                 .filter(each -> higher.enables(each) && !enables(each))
+                .sorted(Comparator.comparingInt(Behavior::since))
                 .toList();
     }
 }

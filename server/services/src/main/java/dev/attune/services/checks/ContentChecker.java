@@ -6,7 +6,6 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.config.template.TemplateRenderer;
@@ -54,7 +53,7 @@ public final class ContentChecker {
         catalog.requireKnownNames(snapshot);
         ContentFeatures.require(store, file, content);
         Optional<YamlTags.InvalidTag> tag = YamlTags.findInvalid(content);
-        if (tag.isPresent() && store.compatibilityLevel().enables(CompatibilityLevel.Behavior.YAML_TAGS_REFUSED))
+        if (tag.isPresent() && store.compatibilityLevel().enables(Behavior.YAML_TAGS_REFUSED))
             throw tag.get().toFailure();
         ServedFormat.requireDeclared(snapshot, content);
         ServedFormat.requireUnambiguous(file, content);

@@ -47,7 +47,10 @@ final class ListenerOptions {
                 .setHttp2RstFloodWindowDuration(RESETS_SECONDS)
                 .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
         table.webSockets().forEach(each -> each.subprotocols().forEach(server::addWebSocketSubProtocol));
-        server.getInitialSettings().setInitialWindowSize(WINDOW_BYTES).setMaxConcurrentStreams(STREAMS_MAX).setMaxHeaderListSize(HEADER_BYTES_MAX);
+        server.getInitialSettings()
+                .setInitialWindowSize(WINDOW_BYTES)
+                .setMaxConcurrentStreams(STREAMS_MAX)
+                .setMaxHeaderListSize(HEADER_BYTES_MAX);
         if (options.tls().isEmpty()) return server;
         return server.setSsl(true)
                 // On the event loops, a burst of handshakes would delay the heartbeats of connected clients until they

@@ -8,6 +8,8 @@ import java.util.concurrent.CompletionException;
 
 /** Failures as RFC 9457 problem documents with a stable {@code code} and what the caller should do next. */
 public final class Problems {
+    private static final String CHALLENGE = "Bearer realm=\"attune\"";
+
     private Problems() {}
 
     /** The problem document for a failure; one that is not ours says nothing about the inside. */
@@ -16,6 +18,16 @@ public final class Problems {
         if (cause instanceof RetryLaterException later)
             return describe(status(later.code()), later.code(), String.valueOf(later.getMessage()), next(later.code()))
                     .header("Retry-After", Long.toString(later.seconds()));
+        if (cause instanceof IdentityTokenException refused)
+            return describe(
+                            status(refused.code()),
+                            refused.code(),
+                            String.valueOf(refused.getMessage()),
+                            next(refused.code()))
+                    .header(
+                            "WWW-Authenticate",
+                            CHALLENGE + ", error=\"invalid_token\", error_description=\"" + refused.getMessage()
+                                    + "\"");
         if (cause instanceof AttuneException known) return reply(known.code(), String.valueOf(known.getMessage()));
         return reply(ErrorCode.INTERNAL, "The server failed; its log has the cause.");
     }
@@ -43,7 +55,7 @@ public final class Problems {
         Reply reply = describe(status, code, detail, next);
         if (code == ErrorCode.OVERLOADED || code == ErrorCode.UNAVAILABLE || code == ErrorCode.NOT_LEADER)
             reply = reply.header("Retry-After", "1");
-        if (code == ErrorCode.UNAUTHENTICATED) reply = reply.header("WWW-Authenticate", "Bearer realm=\"attune\"");
+        if (code == ErrorCode.UNAUTHENTICATED) reply = reply.header("WWW-Authenticate", CHALLENGE);
         return reply;
     }
 

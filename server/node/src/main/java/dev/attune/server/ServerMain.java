@@ -7,6 +7,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.net.ProxySetting;
 import dev.attune.server.backup.BackupOptions;
 import dev.attune.server.datadir.FailureMessages;
+import dev.attune.server.login.KubernetesApi;
 import dev.attune.server.login.LdapOptions;
 import dev.attune.server.login.ProviderOptions;
 import dev.attune.server.node.AttuneNode;
@@ -62,6 +63,9 @@ public final class ServerMain implements Callable<Integer> {
     private LdapSettings ldap = new LdapSettings();
 
     @Mixin
+    private KubernetesSettings kubernetes = new KubernetesSettings();
+
+    @Mixin
     private PrometheusSettings prometheus = new PrometheusSettings();
 
     @Mixin
@@ -108,6 +112,7 @@ public final class ServerMain implements Callable<Integer> {
             Optional<BackupOptions> backup = backups.options();
             Optional<ProviderOptions> provider = logins.provider();
             Optional<LdapOptions> directory = ldap.directory();
+            Optional<KubernetesApi> kubernetesApi = kubernetes.api();
             int tokenRate = settings.tokenRateLimit();
             Map<String, PrometheusServer> queried = prometheus.servers();
             Steps metricStep = settings.metricStep();
@@ -128,6 +133,7 @@ public final class ServerMain implements Callable<Integer> {
             backup.ifPresent(node::saveBackups);
             provider.ifPresent(node::allowLogins);
             directory.ifPresent(node::useDirectory);
+            kubernetesApi.ifPresent(node::useKubernetes);
             node.limitTokenRate(tokenRate);
             if (settings.balancesClients()) node.core().loads().enable();
         } catch (AttuneException | IllegalArgumentException | IOException e) {

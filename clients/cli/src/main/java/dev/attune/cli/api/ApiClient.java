@@ -6,6 +6,7 @@ import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.TokenForms;
 import dev.attune.model.tls.TrustedCertificates;
 import java.io.IOException;
 import java.io.InputStream;
@@ -190,7 +191,13 @@ public final class ApiClient {
     /** The failure itself; one about the token says which was sent, as there are several places it may come from. */
     private AttuneException refusal(AttuneException failure) {
         if (failure.code() != ErrorCode.UNAUTHENTICATED) return failure;
-        String message = connection.token() == null
+        String token = connection.token();
+        if (token != null && TokenForms.isJwt(token))
+            return new AttuneException(
+                    failure.code(),
+                    base() + " refused the token in " + connection.tokenOrigin() + ". " + failure.getMessage(),
+                    failure);
+        String message = token == null
                 ? base() + " needs a token (expected: --token-file FILE, or the variable ATTUNE_TOKEN or"
                         + " ATTUNE_TOKEN_FILE). To use a password: attune login NAME"
                 : base() + " refused the token in " + connection.tokenOrigin()
@@ -212,6 +219,10 @@ public final class ApiClient {
         boolean slow =
                 request.path().isBulk() || (requestId != null && request.path().isVotedOn());
         if (!request.streaming()) builder.timeout(connection.timeout().multipliedBy(slow ? BULK_TIMEOUT_FACTOR : 1));
+        String token = connection.readToken();
+        if (token != null) builder.header("Authorization", "Bearer " + token);
+        if (!request.streaming())
+            builder.timeout(connection.timeout().multipliedBy(request.path().isBulk() ? BULK_TIMEOUT_FACTOR : 1));
         return builder.build();
     }
 

@@ -97,6 +97,7 @@ public final class ConnectionSettings {
                 nodes,
                 token == null ? null : token.text,
                 token == null ? "" : token.origin,
+                token == null ? null : token.file,
                 authority(authorityFlag, file),
                 timeout);
     }
@@ -110,9 +111,9 @@ public final class ConnectionSettings {
     }
 
     /** A token and where it was found. */
-    private record Token(String text, String origin) {
+    private record Token(String text, String origin, @Nullable Path file) {
         static Token of(String text, String origin) {
-            return new Token(TextFile.secret("the token in " + origin, text), origin);
+            return new Token(TextFile.secret("the token in " + origin, text), origin, null);
         }
     }
 
@@ -159,7 +160,8 @@ public final class ConnectionSettings {
 
     private static Token readToken(Path path) {
         try {
-            return new Token(TextFile.secret("token file: " + path, Files.readAllBytes(path)), "the file " + path);
+            return new Token(
+                    TextFile.secret("token file: " + path, Files.readAllBytes(path)), "the file " + path, path);
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException("token file: there is no file " + path, e);
         } catch (IOException e) {

@@ -6,6 +6,7 @@ import dev.attune.cli.command.access.GroupCommands;
 import dev.attune.cli.command.access.LoginCommands;
 import dev.attune.cli.command.access.SecretCommands;
 import dev.attune.cli.command.access.TokenCommands;
+import dev.attune.cli.command.access.TrustCommands;
 import dev.attune.cli.command.access.UserCommands;
 import dev.attune.cli.command.cluster.ClusterCommands;
 import dev.attune.cli.command.cluster.ConsoleCommand;
@@ -178,6 +179,7 @@ public final class CommandTree {
         LOGOUT,
         USER,
         GROUP,
+        TRUST,
         INSTANCES,
         IMPACT,
         UNUSED,
@@ -253,6 +255,7 @@ public final class CommandTree {
             case LOGIN -> new LoginCommands.Login();
             case LOGOUT -> new LoginCommands.Logout();
             case USER -> UserCommands.create();
+            case TRUST -> TrustCommands.create();
             case GROUP -> GroupCommands.create();
             case INSTANCES -> new InstanceCommands.Instances();
             case IMPACT -> new InstanceCommands.Impact();

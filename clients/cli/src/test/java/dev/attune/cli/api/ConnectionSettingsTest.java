@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -135,5 +136,16 @@ final class ConnectionSettingsTest {
         Path parent = path.getParent();
         if (parent != null) Files.createDirectories(parent);
         return Files.writeString(path, text);
+    }
+
+    @Test
+    void tokenFile_isReadAgainAfterARotation(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("token"), "first");
+        var connection = new Connection(
+                List.of(URI.create("http://127.0.0.1:7420")), "first", "the file", file, null, Duration.ofSeconds(1));
+
+        Files.writeString(file, "second\r\n");
+
+        assertThat(connection.readToken()).isEqualTo("second");
     }
 }

@@ -1,6 +1,7 @@
 package dev.attune.client.config;
 
 import dev.attune.model.Bytes;
+import dev.attune.model.TokenForms;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
@@ -47,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  * only (S4). A copy becomes visible by a rename after it is on disk, so a crash leaves the former ones.
  *
  * <p>The signature is an HMAC under the client's token: whoever can write to the directory but does not hold the token
- * cannot make this program start with values of his own.
+ * cannot make this program start with other values. An identity token rotates, so its issuer and subject are the key. They are not secret, and
+ * only the directory's permissions protect such a copy.
  */
 final class SnapshotStore {
     static final int GENERATIONS = 3;
@@ -104,14 +106,14 @@ final class SnapshotStore {
         return HexFormat.of().formatHex(sha256(text.getBytes(StandardCharsets.UTF_8)), 0, bytes);
     }
 
-    private static String orNothing(@Nullable String secret) {
-        return secret == null ? "" : secret;
+    private static String toKey(@Nullable String secret) {
+        return secret == null ? "" : TokenForms.toStableForm(secret);
     }
 
     /** Whether what was written last is signed with a credential that has been replaced since. */
     boolean isSignedWithFormer() {
         String last = signedWith;
-        return last != null && !last.equals(orNothing(secret.get()));
+        return last != null && !last.equals(toKey(secret.get()));
     }
 
     /**
@@ -243,7 +245,7 @@ final class SnapshotStore {
 
     /** @param label of what is written, so that a file of another kind or instance does not pass for it */
     private void write(String label, Path target, byte[] body) throws IOException {
-        signedWith = orNothing(secret.get());
+        signedWith = toKey(secret.get());
         makeDirectory();
         Path temporary = Files.createTempFile(directory, name + ".", ".tmp");
         try {
@@ -283,7 +285,7 @@ final class SnapshotStore {
     private byte[] signature(String label, byte[] body) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            String shared = "attune local copy\n" + orNothing(secret.get());
+            String shared = "attune local copy\n" + toKey(secret.get());
             mac.init(new SecretKeySpec(shared.getBytes(StandardCharsets.UTF_8), ALGORITHM));
             mac.update(label.getBytes(StandardCharsets.UTF_8));
             return mac.doFinal(body);

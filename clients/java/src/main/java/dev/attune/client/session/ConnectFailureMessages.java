@@ -20,7 +20,8 @@ final class ConnectFailureMessages {
                 if (status == 401)
                     return new AttuneException(
                             ErrorCode.UNAUTHENTICATED,
-                            member + " refuses the token: it is unknown, revoked or expired");
+                            member + " refuses the token: "
+                                    + answer.findTokenProblem().orElse("it is unknown, revoked or expired"));
                 if (status == 403)
                     return new AttuneException(
                             ErrorCode.PERMISSION_DENIED,

@@ -2,6 +2,7 @@ package dev.attune.client.websocket;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.attune.model.TokenForms;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
@@ -48,6 +49,25 @@ public record Dial(
      */
     public WebSocket open(URI endpoint, @Nullable String authorization, WebSocket.Listener listener)
             throws IOException {
+        try {
+            return open(endpoint, authorization, listener, true);
+        } catch (NotUpgradedException refusal) {
+            if (refusal.status() != 401
+                    || authorization == null
+                    || !TokenForms.isJwt(authorization.replace("Bearer ", ""))) throw refusal;
+            // A node refuses a WebSocket without a reason, but gives one for a plain request.
+            try {
+                open(endpoint.resolve("whoami"), authorization, listener, false).close();
+            } catch (IOException e) {
+                if (e instanceof NotUpgradedException explained && explained.status() == 401) throw explained;
+            }
+            throw refusal;
+        }
+    }
+
+    private WebSocket open(
+            URI endpoint, @Nullable String authorization, WebSocket.Listener listener, boolean asksForUpgrade)
+            throws IOException {
         long until = System.nanoTime() + timeout.toNanos();
         boolean secure = endpoint.getScheme().equals("wss");
         HostAndPort server = HostAndPort.of(endpoint);
@@ -59,7 +79,8 @@ public record Dial(
                 ProxyTunnel.open(proxy.type(), new HandshakeExchange(wire, deadline), server);
             if (secure) wire = TlsWire.over(wire, trustOrDefault(), server.bareHost(), server.port(), deadline);
             FrameReader frames = new FrameReader(messageBytesMax);
-            String subprotocol = upgrade(new HandshakeExchange(wire, deadline), endpoint, authorization, frames);
+            String subprotocol =
+                    upgrade(new HandshakeExchange(wire, deadline), endpoint, authorization, frames, asksForUpgrade);
             return new WebSocket(new WebSocket.Agreed(channel, wire, frames, subprotocol), listener, workers, RANDOM);
         } catch (IOException | RuntimeException | Error e) {
             channel.close();
@@ -90,7 +111,12 @@ public record Dial(
     }
 
     /** Returns the subprotocol that the server chose; empty for none. */
-    private String upgrade(HandshakeExchange exchange, URI endpoint, @Nullable String authorization, FrameReader frames)
+    private String upgrade(
+            HandshakeExchange exchange,
+            URI endpoint,
+            @Nullable String authorization,
+            FrameReader frames,
+            boolean asksForUpgrade)
             throws IOException {
         byte[] nonce = new byte[16];
         RANDOM.nextBytes(nonce);
@@ -100,14 +126,14 @@ public record Dial(
         String request = "GET " + endpoint.getRawPath() + " HTTP/1.1\r\n"
                 + "Host: " + (usualPort ? server.host() : server.toString()) + "\r\n"
                 + "User-Agent: attune-client\r\n"
-                + "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+                + (asksForUpgrade ? "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n" : "")
                 + "Sec-WebSocket-Key: " + key + "\r\n"
                 + "Sec-WebSocket-Protocol: " + String.join(", ", subprotocols) + "\r\n"
                 + (authorization == null ? "" : "Authorization: " + authorization + "\r\n")
                 + "\r\n";
         ByteBuffer rest = ByteBuffer.allocate(1024);
         ResponseHead answer = exchange.call(request, rest);
-        if (answer.status() != 101) throw new NotUpgradedException(answer.status());
+        if (answer.status() != 101) throw new NotUpgradedException(answer.status(), answer.header("www-authenticate"));
         String chosen = answer.header("sec-websocket-protocol");
         if (!answer.header("upgrade").equalsIgnoreCase("websocket")
                 || !answer.header("sec-websocket-accept").equals(accept(key))

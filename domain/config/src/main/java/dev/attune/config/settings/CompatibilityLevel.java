@@ -1,7 +1,7 @@
 package dev.attune.config.settings;
 
-import java.util.Comparator;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 

@@ -123,7 +123,7 @@ public final class TokenRoutes implements Routes {
         return name("group", request.path("group"));
     }
 
-    private static String name(String what, String name) {
+    static String name(String what, String name) {
         try {
             return Names.require(what, name);
         } catch (IllegalArgumentException e) {

@@ -8,15 +8,20 @@ import dev.attune.model.AttuneException;
 import dev.attune.server.api.BrowserSessionRoutes;
 import dev.attune.server.api.SessionCookie;
 import dev.attune.server.api.TokenRoutes;
+import dev.attune.server.api.TrustRoutes;
 import dev.attune.server.api.UserRoutes;
 import dev.attune.server.datadir.PrivateFile;
 import dev.attune.server.login.IdentityProvider;
+import dev.attune.server.login.IssuerKeyFetcher;
+import dev.attune.server.login.IssuerKeyRefresher;
+import dev.attune.server.login.KubernetesApi;
 import dev.attune.server.login.LdapDirectory;
 import dev.attune.server.login.LdapOptions;
 import dev.attune.server.login.LoginRecheck;
 import dev.attune.server.login.LoginRoutes;
 import dev.attune.server.login.PasswordLogins;
 import dev.attune.server.login.ProviderOptions;
+import dev.attune.server.login.WorkloadAuthenticator;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.AccessKeys;
@@ -26,6 +31,7 @@ import dev.attune.services.auth.PasswordHasher;
 import dev.attune.services.auth.PeopleService;
 import dev.attune.services.auth.TokenRateLimiter;
 import dev.attune.services.auth.TokenService;
+import dev.attune.services.auth.TrustService;
 import dev.attune.services.auth.UserService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.secrets.Secrets;
@@ -41,6 +47,8 @@ final class AccessWiring {
     private static final long EXPIRY_SECONDS = 1;
     private static final long EVICTION_SECONDS = 60;
 
+    private static final long KEY_REFRESH_MINUTES = 5;
+
     private final NodeCore core;
     private final NodeOptions options;
     private final Clock clock;
@@ -48,6 +56,7 @@ final class AccessWiring {
     private final TokenService tokens;
     private volatile Optional<IdentityProvider> provider = Optional.empty();
     private volatile Optional<LdapDirectory> directory = Optional.empty();
+    private volatile Optional<KubernetesApi> kubernetes = Optional.empty();
 
     AccessWiring(NodeCore core, NodeOptions options, Clock clock) {
         this.core = core;
@@ -73,6 +82,10 @@ final class AccessWiring {
 
     void useDirectory(LdapOptions ldap) {
         directory = Optional.of(new LdapDirectory(ldap));
+    }
+
+    void useKubernetes(KubernetesApi api) {
+        kubernetes = Optional.of(api);
     }
 
     /** Returns whether the file holds an administrator token that the cluster accepts. Blocks. */
@@ -129,6 +142,14 @@ final class AccessWiring {
         LoginRecheck recheck = new LoginRecheck(
                 logins, () -> directory.filter(ldap -> core.status().isLeader()));
         core.threads().timer().scheduleWithFixedDelay(recheck::start, 1, 1, TimeUnit.MINUTES);
+        mountTrust(table, new TrustService(store, audit, new IssuerKeyFetcher(() -> kubernetes)::fetch));
         return signing;
+    }
+
+    private void mountTrust(RouteTable table, TrustService trust) {
+        new TrustRoutes(trust).mount(table);
+        IssuerKeyRefresher refresher = new IssuerKeyRefresher(trust);
+        tokens.acceptIdentityTokens(new WorkloadAuthenticator(trust, refresher, tokens, clock)::authenticate);
+        core.threads().timer().scheduleWithFixedDelay(refresher::refreshAll, 1, KEY_REFRESH_MINUTES, TimeUnit.MINUTES);
     }
 }

@@ -30,6 +30,7 @@ import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.datadir.FormatMarker;
 import dev.attune.server.datadir.MemberFile;
 import dev.attune.server.grpc.KvService;
+import dev.attune.server.login.KubernetesApi;
 import dev.attune.server.login.LdapOptions;
 import dev.attune.server.login.ProviderOptions;
 import dev.attune.server.membership.AddressTable;
@@ -463,6 +464,11 @@ public final class AttuneNode implements AutoCloseable {
     /** Lets people log in with their password of this directory. */
     public void useDirectory(LdapOptions directory) {
         access.useDirectory(directory);
+    }
+
+    /** Sets the API server behind the trust rules with the issuer {@code kubernetes}. */
+    public void useKubernetes(KubernetesApi api) {
+        access.useKubernetes(api);
     }
 
     /** Sets the servers that run the PromQL of guards and policies, by environment. */

@@ -86,6 +86,8 @@ final class AuditedRoutesTest {
             Map.entry("userUpdate", "user.update"),
             Map.entry("userResetPassword", "user.reset-password"),
             Map.entry("userRevoke", "user.delete"),
+            Map.entry("trustRulePut", "trust.put"),
+            Map.entry("trustRuleRemove", "trust.remove"),
             Map.entry("userDelete", "user.delete"),
             Map.entry("groupPut", "group.put"),
             Map.entry("groupRemove", "group.remove"),
@@ -342,6 +344,13 @@ final class AuditedRoutesTest {
         as.done("DELETE", "/api/v1/users/ann", "");
         as.done("POST", "/api/v1/users", "{\"name\":\"bob\",\"role\":\"reader\"}");
         as.done("DELETE", "/api/v1/users/bob/access", "");
+        try (TestIssuer issuer = new TestIssuer()) {
+            as.done(
+                    "PUT",
+                    "/api/v1/trust-rules/ci",
+                    "{\"issuer\":\"" + issuer.url() + "\",\"subject\":\"job\",\"groups\":[\"team\"]}");
+        }
+        as.done("DELETE", "/api/v1/trust-rules/ci", "");
         as.done("POST", "/api/v1/session/links", "");
         CookieClient browser = new CookieClient(as.node);
         browser.open(as.node.administrator(), "");

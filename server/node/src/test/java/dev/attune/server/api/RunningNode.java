@@ -6,6 +6,7 @@ import dev.attune.http.Json;
 import dev.attune.http.Route;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
+import dev.attune.server.login.KubernetesApi;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.options.NodeOptions;
 import java.io.IOException;
@@ -44,6 +45,10 @@ public final class RunningNode implements AutoCloseable {
                 AttuneNode.start(change.apply(NodeOptions.single(new MemberId("n1"), directory, 0, 0)), cause -> {});
         node.ready().get(60, TimeUnit.SECONDS);
         return new RunningNode(node, Files.readString(node.tokenFile()).strip());
+    }
+
+    void useKubernetes(KubernetesApi api) {
+        node.useKubernetes(api);
     }
 
     public String administrator() {

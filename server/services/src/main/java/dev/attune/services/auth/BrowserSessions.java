@@ -206,6 +206,8 @@ public final class BrowserSessions {
 
     private static void requireToken(Principal caller) {
         caller.require(Permission.KNOWN);
+        if (Workload.isWorkload(caller))
+            throw new AttuneException(ErrorCode.PERMISSION_DENIED, "An identity token cannot open the console.");
         if (isSession(caller))
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED, "A session cannot make another (needed: the token itself).");

@@ -13,8 +13,11 @@ import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -68,10 +71,20 @@ public final class GroupService {
     }
 
     CompletableFuture<Resolved> resolve(Scope scope) {
-        Resolved own = new Resolved(FilePermissions.NONE, List.of()).with(scope);
-        if (scope.groups().isEmpty()) return CompletableFuture.completedFuture(own);
+        return resolve(List.of(scope));
+    }
+
+    CompletableFuture<Resolved> resolve(Collection<Scope> scopes) {
+        Resolved direct = new Resolved(FilePermissions.NONE, List.of());
+        Set<String> names = new LinkedHashSet<>();
+        for (Scope each : scopes) {
+            direct = direct.with(each);
+            names.addAll(each.groups());
+        }
+        Resolved own = direct;
+        if (names.isEmpty()) return CompletableFuture.completedFuture(own);
         return reads.async()
-                .keys(scope.groups().stream().map(Scope::groupKey).toList(), ReadLevel.STALE)
+                .keys(names.stream().map(Scope::groupKey).toList(), ReadLevel.STALE)
                 .thenApply(found -> {
                     Resolved all = own;
                     for (KeyValue each : found) if (each != null) all = all.with(Scope.decode(each.value()));

@@ -13,6 +13,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.CallerNames;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.TokenForms;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
@@ -42,6 +43,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -65,6 +67,7 @@ public final class TokenService implements Authorizer {
     private final GrantInterner<Grant> fileGrants = new GrantInterner<>();
     private final GrantInterner<KeyGrant> keyGrants = new GrantInterner<>();
     private final TokenRateLimiter limiter;
+    private volatile Function<String, CompletableFuture<Principal>> identityTokens = token -> unknown();
 
     /** Creates a service without a rate limit. */
     public TokenService(Keyspace keyspace, Clock clock) {
@@ -115,8 +118,39 @@ public final class TokenService implements Authorizer {
     @Override
     public CompletableFuture<Principal> authenticate(Optional<String> bearerToken) {
         if (bearerToken.isEmpty()) return CompletableFuture.completedFuture(Principal.ANONYMOUS);
+        if (TokenForms.isJwt(bearerToken.get())) return identityTokens.apply(bearerToken.get());
         if (!isToken(bearerToken.get())) return unknown();
         return holder(KeyRange.key(TokenRecord.keyOfHash(TokenRecord.hashOf(bearerToken.get()))));
+    }
+
+    /** Sets who authenticates the bearer tokens that are JSON Web Tokens. */
+    public void acceptIdentityTokens(Function<String, CompletableFuture<Principal>> authenticator) {
+        identityTokens = authenticator;
+    }
+
+    /**
+     * Completes with a workload's permissions, which are those of all rules that match it. Its streams end when its token expires.
+     *
+     * @param revision the store's revision at which the rules were read
+     */
+    public CompletableFuture<Principal> admit(Workload workload, Map<String, TrustRule> rulesOfIssuer, long revision) {
+        Map<String, Scope> scopes = workload.match(rulesOfIssuer);
+        limiter.admit(workload.id());
+        List<String> sources = new ArrayList<>();
+        scopes.forEach((rule, scope) -> {
+            sources.add(TrustService.toGroup(rule));
+            sources.addAll(scope.groups());
+        });
+        return groups.resolve(scopes.values())
+                .thenApply(rights -> new Principal(
+                        workload.name(),
+                        Optional.of(Role.SCOPED),
+                        workload.id(),
+                        workload.expiresMillis(),
+                        toPermissions(rights.files()),
+                        sources,
+                        revision,
+                        keyGrants.intern(rights.keys())));
     }
 
     /** Completes with who holds the token of this id; fails as {@link #authenticate}. */
@@ -290,6 +324,12 @@ public final class TokenService implements Authorizer {
                 each -> listener.tokenRevoked(
                         BrowserSessions.idOfKey(each.keyValue().key()),
                         each.keyValue().modRevision()));
+        follow(TrustService.allRules(), true, listener, each -> {
+            if (each.isDelete() || !isSame(each))
+                listener.groupChanged(
+                        TrustService.toGroup(TrustService.nameOf(each.keyValue().key())),
+                        each.keyValue().modRevision());
+        });
         follow(Scope.allGroups(), true, listener, each -> {
             if (each.isDelete() || !isSame(each))
                 listener.groupChanged(

@@ -30,6 +30,7 @@ public enum ClusterFeature {
     CANARY_CHANGES(2, "A change with a canary rule"),
     REPEATED_KEYS(2, "A YAML key that is both dotted and nested"),
     OBSERVER_GRANTS(3, "The permission observe"),
+    WORKLOAD_IDENTITY(3, "A trust rule"),
     THIRD_LEVEL(3, "Compatibility level 3"),
     DEPARTURES(3, "A rollout that drops or replaces instances"),
     VOTE_QUERIES(3, "A vote outside a rollout"),

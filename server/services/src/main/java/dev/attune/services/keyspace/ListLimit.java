@@ -30,6 +30,7 @@ public final class ListLimit {
     private static final List<Kind> KINDS = List.of(
             new Kind("tokens", "token/", 1, WRITABLE_PERCENT),
             new Kind("users", "user/", 1, WRITABLE_PERCENT),
+            new Kind("trust rules", "trust/", 1, WRITABLE_PERCENT),
             new Kind("groups", "group/", 1, WRITABLE_PERCENT),
             new Kind("notification channels", "notify/channel/", 2, WRITABLE_PERCENT),
             new Kind("file settings", "settings/file/", 3, WRITABLE_PERCENT),

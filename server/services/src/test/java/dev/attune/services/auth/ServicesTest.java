@@ -124,6 +124,10 @@ final class ServicesTest {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ServiceMatrix matrix = new ServiceMatrix(
             "TokenService.authenticate",
+            "TokenService.acceptIdentityTokens",
+            "TokenService.admit",
+            "TrustService.read",
+            "TrustService.refresh",
             "LoginService.logIn",
             "LoginService.update",
             "LoginService.listNames",
@@ -158,6 +162,7 @@ final class ServicesTest {
                 LoginService.class,
                 UserService.class,
                 PeopleService.class,
+                TrustService.class,
                 Notices.class,
                 OverviewService.class,
                 RestartService.class,

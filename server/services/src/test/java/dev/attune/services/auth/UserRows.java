@@ -5,6 +5,8 @@ import dev.attune.access.Role;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import java.time.Clock;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The rows of {@link ServicesTest} for users and logins. */
@@ -21,6 +23,17 @@ final class UserRows {
         matrix.row("PeopleService.list/1", admin, people::list);
         matrix.row("PeopleService.listHeld/2", admin, by -> people.listHeld(by, "ann"));
         matrix.row("PeopleService.revoke/2", admin, by -> people.revoke(by, "nobody"));
+        TrustService trust = new TrustService(reads, audit, issuer -> new TrustRule.IssuerKeys("ci", "{}"));
+        TrustRule rule = new TrustRule(
+                new TrustRule.Issuer("ci", "", ""),
+                "attune",
+                Map.of("sub", "job"),
+                List.of(),
+                List.of(),
+                List.of("team"));
+        matrix.row("TrustService.list/1", admin, trust::list);
+        matrix.row("TrustService.put/3", admin, ServiceMatrix.run(by -> trust.put(by, "ci", rule)));
+        matrix.row("TrustService.remove/2", admin, ServiceMatrix.run(by -> trust.remove(by, "ci")));
         matrix.row("UserService.list/1", admin, users::list);
         matrix.row(
                 "UserService.create/5",

@@ -110,7 +110,7 @@ public final class SubscriptionOptions {
         List<String> endpoints = given.endpoints().stream().map(URI::toString).toList();
         AttuneClient.Builder builder = AttuneClient.builder()
                 .endpoints(endpoints)
-                .token(given.token())
+                .tokenSource(given::readToken)
                 .callTimeout(given.timeout())
                 .snapshotDirectory(cache);
         if (given.authority() != null) builder.trustedCertificates(given.authority());

@@ -1,0 +1,6 @@
+package dev.attune.api.access;
+
+import java.util.List;
+
+/** All trust rules. */
+public record TrustRuleList(List<TrustRuleInfo> rules) {}

@@ -215,14 +215,11 @@ public final class ApiClient {
                 .method(request.method(), body);
         request.headers().forEach(builder::header);
         if (requestId != null) builder.header("Attune-Request-Id", requestId);
-        if (connection.token() != null) builder.header("Authorization", "Bearer " + connection.token());
         boolean slow =
                 request.path().isBulk() || (requestId != null && request.path().isVotedOn());
         if (!request.streaming()) builder.timeout(connection.timeout().multipliedBy(slow ? BULK_TIMEOUT_FACTOR : 1));
         String token = connection.readToken();
         if (token != null) builder.header("Authorization", "Bearer " + token);
-        if (!request.streaming())
-            builder.timeout(connection.timeout().multipliedBy(request.path().isBulk() ? BULK_TIMEOUT_FACTOR : 1));
         return builder.build();
     }
 

@@ -163,8 +163,16 @@ final class Instance implements Participant.Program {
         Directive.Kind kind = ask.directive().kind();
         if (isRestartable() && own.startedWith() == null) return;
         if (dies(RolloutMarker.DIED_BEFORE_VOTE, kind == Directive.Kind.PREPARE)) return;
+        if (hangsOn(ask.candidate())) return;
         if (kind == Directive.Kind.PREPARE && abstains()) say(Answer.abstain(ask.directive(), "it is starting"));
         else own.directed(ask);
+    }
+
+    /** Half of the invalid releases block the validation of every instance, as an address that never responds does. */
+    private boolean hangsOn(Map<Coordinate, Long> candidate) {
+        return candidate.entrySet().stream()
+                .anyMatch(each ->
+                        each.getValue() % 2 == 0 && fleet.judge().outcomes().isInvalid(each.getKey(), each.getValue()));
     }
 
     private boolean abstains() {

@@ -91,6 +91,10 @@ public record RolloutPlan(
         return new RolloutPlan(moved, strategy, author, message, webhook, lostAfterMillis, change, restarts);
     }
 
+    public RolloutPlan withStrategy(Strategy other) {
+        return new RolloutPlan(files, other, author, message, webhook, lostAfterMillis, change, restarts);
+    }
+
     /** Returns this plan with other restarts. */
     public RolloutPlan withRestarts(RestartPlan other) {
         return new RolloutPlan(files, strategy, author, message, webhook, lostAfterMillis, change, other);

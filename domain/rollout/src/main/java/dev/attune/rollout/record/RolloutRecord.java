@@ -1,6 +1,7 @@
 package dev.attune.rollout.record;
 
 import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.plan.Strategy;
 
 /**
  * The one record of a rollout; it is moved by compare-and-set on its revision, so it has one history (R1).
@@ -91,6 +92,14 @@ public record RolloutRecord(
     /** This record with {@code count} targets. */
     public RolloutRecord withTargets(int count) {
         return new RolloutRecord(number, plan, at, paused, reason, count, times);
+    }
+
+    /** Returns an ended record in a form that 1cd661d2 can read, so that it does not prevent a downgrade. */
+    public RolloutRecord toHistory() {
+        if (!phase().isEnd() || !(plan.strategy() instanceof Strategy.Checked checked) || !checked.published())
+            return this;
+        return withPlan(plan.withStrategy(new Strategy.Checked(
+                checked.voteMillis(), checked.applyMillis(), checked.undoMillis(), checked.direct())));
     }
 
     /** This record with another plan. */

@@ -34,6 +34,11 @@ public final class RolloutReasons {
         return instance + phrase + (progress.reason().isEmpty() ? "" : ": " + progress.reason());
     }
 
+    /** Returns the same sentence for a response that no rollout has stored. */
+    public static String describeObjection(String instance, boolean rejected, String reason) {
+        return instance + (rejected ? REJECTED : FAILED) + (reason.isEmpty() ? "" : ": " + reason);
+    }
+
     /** Names the first instance that abstained; empty if none did. */
     public static Optional<String> describeAbstentions(Rollout rollout) {
         var abstaining = rollout.targets().entrySet().stream()

@@ -118,6 +118,22 @@ final class RestartsTest extends OrdersOnNode {
     }
 
     @Test
+    void ordinaryWrite_followsTheEnvironment_andIsOpenUntilTheRestartsHaveEnded() throws Exception {
+        startThree("ordinary");
+        call("PUT", "/api/v1/envs/ordinary/settings", "{\"restart\":true,\"voteSeconds\":60}");
+        assertThat(call("PUT", path("ordinary", "a.yaml"), "port: 0\n").statusCode())
+                .isEqualTo(202);
+        assertThat(phaseAtEnd("ordinary", 1)).isEqualTo("ROLLED_BACK");
+        assertThat(events).containsExactly("a stops", "a starts with 1");
+
+        events.clear();
+        assertThat(call("PUT", path("ordinary", "a.yaml"), "port: 2\n").statusCode())
+                .isEqualTo(202);
+        assertThat(phaseAtEnd("ordinary", 2)).isEqualTo("COMMITTED");
+        assertThat(events).filteredOn(each -> each.endsWith("starts with 2")).hasSize(3);
+    }
+
+    @Test
     void rolloutPolicy_restarts_andItsAbortRestartsTheCanaryAgain() throws Exception {
         startThree("policy");
         put(

@@ -145,7 +145,7 @@ final class TransitionWriter {
         if (next.phase().isEnd() && !(isRoutine(next) && next.plan().change().isEmpty()))
             records.addAll(audit.recordFiles(next.plan().author(), next, what(rollout.record(), next)));
         all.add(new Transition.Part(List.of(), records));
-        Operation.Txn txn = move.txn(rollout, all);
+        Operation.Txn txn = new Transition.Move(next.toHistory(), move.pointers(), move.exact()).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);
         if (done.succeeded()) told(rollout.record(), next);
         return done;

@@ -60,7 +60,7 @@ final class WriteEnding {
         RolloutRecord record = failure.map(reason -> started.movedTo(Phase.ROLLED_BACK, reason, audit.millis()))
                 .orElse(started);
         List<Transition.Part> parts = new ArrayList<>();
-        parts.add(new Transition.Part(List.of(counter.unchanged()), counter.store(record)));
+        parts.add(new Transition.Part(List.of(counter.unchanged()), counter.store(record.toHistory())));
         current.forEach((move, pointer) -> parts.add(put(
                 move.file(),
                 pointer,
@@ -88,7 +88,7 @@ final class WriteEnding {
         List<Transition.Part> parts = new ArrayList<>();
         parts.add(new Transition.Part(
                 List.of(Compare.modRevisionIs(key, stored.modRevision())),
-                List.of(Operation.Put.of(key, RolloutRecordCodec.encode(ended)))));
+                List.of(Operation.Put.of(key, RolloutRecordCodec.encode(ended.toHistory())))));
         Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();
         writes.moves().forEach(each -> urgent.put(each.file(), each));
         for (FileMove each : running.plan().files()) {

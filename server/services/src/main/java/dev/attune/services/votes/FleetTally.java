@@ -1,5 +1,6 @@
 package dev.attune.services.votes;
 
+import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.services.votes.Response.State;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,9 +57,8 @@ public final class FleetTally {
     public Optional<String> findObjection() {
         return select(State::objects)
                 .findFirst()
-                .map(each -> each.instance()
-                        + (each.state() == State.REJECTED ? " rejected it: " : " failed to apply it: ")
-                        + each.reason());
+                .map(each -> RolloutReasons.describeObjection(
+                        each.instance(), each.state() == State.REJECTED, each.reason()));
     }
 
     /** Returns the silent instances of the applications of which no instance has voted. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -171,7 +172,7 @@ final class CheckedDeliveryTest extends SharedNodeFixture {
         unblocked.countDown();
         assertThat(write.join().statusCode()).isEqualTo(412);
         assertThat(write.join().body())
-                .contains("orders/i1 rejected it: size must be a number")
+                .contains("orders/i1 rejected the release: size must be a number")
                 .doesNotContain("immediate");
         assertThat(ok("get " + file)).isEqualTo("size=1\n");
     }
@@ -249,6 +250,43 @@ final class CheckedDeliveryTest extends SharedNodeFixture {
         assertThat(writes.stream().map(each -> each.join().statusCode()))
                 .contains(429)
                 .isSubsetOf(201, 202, 429);
+    }
+
+    @Test
+    void dryRun_getsTheVoteOfChecksWithoutSideEffects_andPublishesNothing() throws Exception {
+        List<String> prepared = new CopyOnWriteArrayList<>();
+        Config instance = connect("i1", new Pool() {
+            @Override
+            public Optional<String> prepare(ConfigChange change) {
+                prepared.add(change.newValue("size").orElse(""));
+                return Optional.empty();
+            }
+        });
+        String dryRun = "apply " + environment + "/orders source --dry-run";
+        write("source/app.properties", "size=bad\n");
+        assertThat(ok(dryRun)).contains("not checked: no vote from orders/i1");
+
+        instance.pureGuard(new Pool()::prepare);
+        assertThat(exits(1, dryRun))
+                .contains("would be refused: orders/i1 rejected the release: size must be a number");
+        ok("change create " + environment + " --set orders/app.properties:size=bad");
+        String change = changes(environment, "DRAFT").get(0);
+        assertThat(ok("change show " + environment + " " + change)).contains("size must be a number");
+        write("source/app.properties", "size=2\n");
+        assertThat(ok(dryRun)).contains("accepted by 1 of 1 instances");
+
+        assertThat(prepared).isEmpty();
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+    }
+
+    @Test
+    void changeThatAnInstanceFailsToApply_isNotReleased() throws Exception {
+        unblocked.countDown();
+        connect("i1", new SlowApplier());
+        write("source/app.properties", "size=9\n");
+        assertThat(exits(1, "apply " + environment + "/orders source")).contains("rolled back", "no connection left");
+        assertThat(changes(environment, "RELEASED")).isEmpty();
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
     }
 
     @Test

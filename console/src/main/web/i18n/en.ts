@@ -317,7 +317,7 @@ export const en = {
   },
   tuningPaused: "Auto-tuning paused",
   pauseTuning: "Pause auto-tuning",
-  pauseTuningEffect: "No policy changes a value until you resume auto-tuning.",
+  pauseTuningEffect: "Policies stop until you resume auto-tuning. From compatibility level 3, tuned keys return to their declared values, but flags stay off.",
   allEnvironments: "All environments",
   delivery: "Delivery",
   admin: "Administration",

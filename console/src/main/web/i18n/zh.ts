@@ -313,7 +313,7 @@ export const zh: Words = {
   },
   tuningPaused: "自动调优已暂停",
   pauseTuning: "暂停自动调优",
-  pauseTuningEffect: "恢复之前，策略不会修改任何值。",
+  pauseTuningEffect: "恢复之前，策略停止工作。从兼容级别 3 起，已调优的配置项恢复为声明值，已关闭的开关保持关闭。",
   allEnvironments: "所有环境",
   delivery: "发布",
   admin: "管理",

@@ -64,6 +64,9 @@ public record CompatibilityLevel(int number) {
         WRITES_RESTART(3, "In an environment with --restart, set, put and rollback also restart instances."),
         OLD_ROLLBACKS_GATED(
                 3, "A rollback further than the previous release needs approvals, and is refused in a freeze."),
+        GOALS_STATE_DIRECTION(3, "A goal policy is refused unless it says which values of its key help."),
+        STOPPED_POLICIES_RESTORE(
+                3, "A tuned key returns to its declared value when its policy stops, is switched off or is deleted."),
         ;
 
         private final int since;

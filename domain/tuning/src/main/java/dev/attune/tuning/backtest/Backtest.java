@@ -84,7 +84,8 @@ public final class Backtest {
         int changes = 0;
         for (long i = 1; i <= count; i++) {
             long now = span.fromMillis() + i * tickMillis;
-            PolicyInputs inputs = PolicyInputs.read(policy, query.at(now), currentFacts);
+            PolicyInputs inputs =
+                    PolicyInputs.read(policy, query.at(now), currentFacts).withDeclared(start);
             GuardFacts around = GuardFacts.none(now)
                     .held("", "", policy.frozen(now))
                     .binding(inputs.binding())

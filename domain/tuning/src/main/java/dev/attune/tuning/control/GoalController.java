@@ -7,13 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a key so that a metric meets a goal, with a model that learns while it runs. {@link GoalModel} estimates how the metric and
- * the completed work respond to the key, and checks each move against its prediction. {@link MovePlanner} chooses the next value.
- * While the goal is met, {@link CapacityReturn} gives spare capacity back.
+ * the completed work respond to the key. {@link ReliefPlanner} leaves the declared value while the goal is missed, and
+ * {@link ReturnPlanner} returns to it. A goal with a set point uses {@link SetPointPlanner} instead of both.
  *
  * @param prior the typed or profiled gain, which is the first estimate; null without one
  * @param range the values that the key may take
  */
-public record GoalController(Goal goal, @Nullable Model prior, ValueRange range, Timing timing) implements Controller {
+public record GoalController(Goal goal, @Nullable Model prior, ValueRange range, Timing timing, KeyDirection direction)
+        implements Controller {
     /** What stored decisions call the proxy. */
     public static final String PROXY = "deputy";
 
@@ -22,7 +23,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
      *
      * @param windowMillis the longest window of the metric and the throughput
      * @param settleMillis the time until that window contains only data from after a change
-     * @param calmMillis how long the load must stay lower before capacity is given back
+     * @param calmMillis the unit of the waits before a retry and before capacity is given back
      * @param probeMillis how long the goal must be met before a smaller capacity is tried without a sign of lower load
      */
     public record Timing(long windowMillis, long settleMillis, long calmMillis, long probeMillis) {
@@ -34,6 +35,8 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
 
     /** The value that a tick wants next; NaN to leave the key alone. */
     record Choice(Kind kind, double value, String reason) {
+        static final Choice MEASURING = stay("the last change is still being measured");
+
         /** The purpose of a choice. */
         enum Kind {
             STAY,
@@ -42,7 +45,14 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
             RESTORE,
             UNDO,
             GIVE_BACK,
+            RETURN,
+            GIVE_UP,
             LOST
+        }
+
+        /** Returns whether the value is the declared one, or lies between values that were measured. */
+        boolean restores() {
+            return kind == Kind.RESTORE || kind == Kind.UNDO || kind == Kind.RETURN || kind == Kind.GIVE_UP;
         }
 
         static Choice stay(String reason) {
@@ -60,16 +70,17 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         state.observe(measured);
         GoalObservation seen = averageThroughput(state, measured);
         GoalModel model = new GoalModel(this, state, seen);
-        if (isMissed(model, seen.metric())) state.miss(seen.nowMillis());
+        if (isMissed(model, seen.metric())) noteMiss(state, seen.nowMillis());
         else state.meet(seen.nowMillis());
-        Choice choice = new MovePlanner(this, model, state, seen).choose();
+        if (seen.current() == home(seen)) state.relief.homeMillis = seen.nowMillis();
+        Choice choice = choose(model, state, seen);
         state.last = seen.point();
         state.proposed = choice.value;
 
         TreeMap<String, Double> evidence = collectEvidence(model, state, seen);
-        if (choice.kind == Choice.Kind.LOST) evidence.put(GoalStep.LOST, 1.0);
+        if (choice.kind == Choice.Kind.LOST || choice.kind == Choice.Kind.GIVE_UP) evidence.put(GoalStep.LOST, 1.0);
         boolean change = !Double.isNaN(choice.value) && choice.value != seen.current();
-        boolean restores = choice.kind == Choice.Kind.RESTORE || choice.kind == Choice.Kind.UNDO;
+        boolean restores = choice.restores();
         Proposal proposal = change
                 ? new Proposal(
                         Setting.of(choice.value),
@@ -80,6 +91,44 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
                 : Proposal.none(Setting.of(seen.current()), choice.reason, evidence);
         return new GoalStep(
                 proposal, state.encode(), restores, model.stop(), to -> predict(choice, model, state, seen, to));
+    }
+
+    private Choice choose(GoalModel model, GoalState state, GoalObservation seen) {
+        double current = seen.current();
+        if (range.clamp(current) != current)
+            return new Choice(Choice.Kind.RESTORE, range.clamp(current), "the value is outside of its bounds");
+        if (model.stopAtHome(current) != current)
+            return new Choice(Choice.Kind.RESTORE, home(seen), "the value is on the wrong side of the declared value");
+        boolean measuring = seen.nowMillis() - state.changedMillis < timing.settleMillis || model.needsMoreData();
+        OperatingPoint before = measuring ? null : model.learn();
+        if (model.hasSetPoint()) {
+            SetPointPlanner planner = new SetPointPlanner(this, model, state, seen);
+            return measuring ? planner.whileMeasuring() : planner.choose();
+        }
+        if (measuring) return Choice.MEASURING;
+        if (goal.excess(seen.metric()) > 0) return new ReliefPlanner(this, model, state, seen).choose(before);
+        state.undoTo = Double.NaN;
+        state.endFutileMoves();
+        state.relief.endIncident();
+        state.relief.metAway = current != home(seen);
+        return new ReturnPlanner(this, model, state, seen).choose();
+    }
+
+    private void noteMiss(GoalState state, long nowMillis) {
+        long pause = nowMillis - state.relief.missedMillis;
+        if (pause > timing.calmMillis) state.relief.recurrenceMillis = pause <= timing.probeMillis ? pause : 0;
+        state.relief.missedMillis = nowMillis;
+        state.miss(nowMillis);
+    }
+
+    /** Returns the allowed value that is nearest to the declared one. */
+    double home(GoalObservation seen) {
+        return bound(seen.declared(), seen);
+    }
+
+    /** Returns the nearest value within the range and the total. */
+    double bound(double value, GoalObservation seen) {
+        return range.clamp(Math.min(value, seen.ceiling()));
     }
 
     private GoalObservation averageThroughput(GoalState state, GoalObservation seen) {
@@ -103,9 +152,9 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         evidence.put("metric", seen.metric());
         evidence.put("goal", goal.value());
         if (model.hasSetPoint()) evidence.put("aim", aim());
-        if (!Double.isNaN(seen.throughput())) evidence.put("throughput", seen.throughput());
+        if (!Double.isNaN(seen.throughput())) evidence.put(GoalStep.THROUGHPUT, seen.throughput());
         if (!Double.isNaN(seen.usage())) evidence.put(PROXY, seen.usage());
-        if (model.measuresWork()) evidence.put(GoalStep.THROUGHPUT_ELASTICITY, state.workElasticity);
+        evidence.put(GoalStep.DECLARED, seen.declared());
         evidence.put(
                 GoalStep.ELASTICITY, model.curve(seen.current(), seen.metric()).elasticity());
         evidence.put(GoalStep.KEY_STEP, range.step());
@@ -114,10 +163,8 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
     }
 
     private static double predict(Choice choice, GoalModel model, GoalState state, GoalObservation seen, double to) {
-        if (choice.kind == Choice.Kind.GIVE_BACK) return seen.metric();
-        if (choice.kind == Choice.Kind.RESTORE || choice.kind == Choice.Kind.UNDO) return Double.NaN;
-        OperatingPoint from = state.baseline == null ? seen.point() : state.baseline;
-        return model.curve(model.input(from), from.metric()).predict(model.input(from), from.metric(), to);
+        if (choice.kind == Choice.Kind.GIVE_BACK || choice.restores()) return Double.NaN;
+        return model.predict(state.baseline == null ? seen.point() : state.baseline, to);
     }
 
     /**
@@ -130,7 +177,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         OperatingPoint from = state.baseline;
         if (from == null
                 || from.value() >= seen.current()
-                || Double.isNaN(from.throughput())
+                || new GoalModel(this, GoalState.decode(stored), seen).hasSetPoint()
                 || goal.excess(from.metric()) <= 0
                 || seen.nowMillis() - state.changedMillis < 2 * timing.settleMillis) return Optional.empty();
         state.undoTo = from.value();

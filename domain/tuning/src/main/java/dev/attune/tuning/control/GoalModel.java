@@ -2,10 +2,11 @@ package dev.attune.tuning.control;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The model of a goal policy during one tick. It learns the noise from ordinary operation, and the response of the metric and of
- * the completed work from each move. It also decides whether a move has to be undone. Updates the state; not thread-safe.
+ * the completed work from each move. It also compares the results of two values. Updates the state; not thread-safe.
  */
 final class GoalModel {
     /** First estimates without a gain. The metric of a capacity flattens out, so it starts with larger steps. */
@@ -25,13 +26,18 @@ final class GoalModel {
 
     private static final double PROGRESS_MIN = 0.25;
 
-    /** A smaller capacity stays unless the throughput falls by this share of the step, because it relieves the systems downstream. */
-    private static final double WORK_LOSS_MAX = 0.25;
+    /** A backlog must grow more slowly by this share to count as better, and by the second to show that the system has changed. */
+    private static final double DRIFT_BETTER = 0.1;
+
+    private static final double DRIFT_SHIFT = 0.4;
+
+    /** A metric that rises by less than this share of its previous rise has levelled off. */
+    private static final double DRIFT_STEADY = 0.25;
 
     /** A change of the throughput, as a logarithm, that noise does not explain. */
     private static final double WORK_CHANGE_CLEAR = 0.55;
 
-    /** Without a throughput, a backlog can hide an effect. So this many moves, which span this factor, are checked together. */
+    /** A set point is given up after this many moves without an effect, which span this factor. */
     private static final int FUTILE_MOVES_MAX = 3;
 
     private static final double FUTILE_FACTOR_MIN = 1.5;
@@ -47,6 +53,7 @@ final class GoalModel {
     private final GoalObservation seen;
     private final OperatingPoint here;
     private final Map<String, Double> checked = new TreeMap<>();
+    private final ValueResult result;
     private String stop = "";
 
     GoalModel(GoalController controller, GoalState state, GoalObservation seen) {
@@ -59,6 +66,31 @@ final class GoalModel {
         double gain = prior == null ? Double.NaN : prior.gain();
         if (Double.compare(gain, state.priorGain) != 0) state.elasticity = Double.NaN;
         state.priorGain = gain;
+        this.result = noteTrend();
+    }
+
+    private ValueResult noteTrend() {
+        ReliefState relief = state.relief;
+        OperatingPoint last = state.last;
+        long elapsed = seen.nowMillis() - relief.tickMillis;
+        double drift = last == null || elapsed <= 0
+                ? 0
+                : (goal.distance(here.metric()) - goal.distance(last.metric())) * 1_000 / elapsed;
+        if (drift < DRIFT_STEADY * relief.drift) relief.worseningSinceMillis = GoalState.NEVER;
+        relief.drift = drift;
+        relief.worseningSinceMillis =
+                drift > 0 ? Math.min(relief.worseningSinceMillis, seen.nowMillis()) : GoalState.NEVER;
+        relief.tickMillis = seen.nowMillis();
+        return new ValueResult(
+                here,
+                drift,
+                seen.nowMillis() - relief.worseningSinceMillis
+                        >= controller.timing().settleMillis());
+    }
+
+    /** Returns the result of the current value. */
+    ValueResult result() {
+        return result;
     }
 
     /** Returns the learned curve through a measurement. */
@@ -81,25 +113,47 @@ final class GoalModel {
         return goal.log() ? typed : typed.withGain(prior.gain(), key, metric);
     }
 
-    /** Returns the sign of the metric's change when the key rises; a guess while it is unknown. */
+    /** Returns the sign of the metric's change when the key rises. If the policy does not state it, a higher value is tried first. */
     int sign() {
         if (statedSign() != 0) return statedSign();
-        if (state.sign != 0) return state.sign;
+        if (state.sign != 0 && !statesDirection()) return state.sign;
         return goal.direction() == Goal.Direction.TRACK ? 1 : goal.wantedChange(seen.metric());
     }
 
-    /** Returns the sign that follows from the policy; 0 if there is none. A latency is assumed to fall as the key rises. */
+    /** Returns the sign that follows from the policy; 0 if there is none. */
     private int statedSign() {
+        int helps = controller.direction().helps();
+        if (helps != 0) return helps * goal.wantedChange(seen.metric());
         Model prior = controller.prior();
         if (prior != null) return (int) Math.signum(prior.gain());
         if (goal.direction() == Goal.Direction.TRACK) return 0;
-        int relief = controller.range().relief().sign();
-        if (relief == 0 && state.sign == 0 && !Double.isNaN(seen.throughput())) relief = 1;
-        return relief * goal.wantedChange(seen.metric());
+        return controller.range().relief().sign() * goal.wantedChange(seen.metric());
+    }
+
+    /** A goal that names its throughput is about a pool, which helps by growing. */
+    boolean statesDirection() {
+        return statedSign() != 0 || !Double.isNaN(seen.throughput());
+    }
+
+    /** Returns whether the metric is a share of failures that a lower value removes, as with a rate limit. */
+    boolean limitsFailures() {
+        return controller.direction().limitsFailures() && relief() < 0;
+    }
+
+    /** Returns the metric that is expected at a value. Under a lower limit, as much work is expected to succeed as before. */
+    double predict(OperatingPoint from, double value) {
+        if (limitsFailures() && !hasSetPoint()) return Math.max(0, 1 - (1 - from.metric()) * from.value() / value);
+        return curve(input(from), from.metric()).predict(input(from), from.metric(), value);
+    }
+
+    /** Returns a value, or the declared one if the value is on its wrong side and the policy does not allow that. */
+    double stopAtHome(double value) {
+        double home = controller.home(seen);
+        return !controller.direction().reclaims() && (home - value) * relief() > 0 ? home : value;
     }
 
     boolean knowsDirection() {
-        return statedSign() != 0 || state.effective;
+        return statesDirection() || state.effective;
     }
 
     /** Returns the direction of the key that moves the metric towards the goal, or further to its safe side. */
@@ -120,7 +174,7 @@ final class GoalModel {
     /** Returns whether the metric is held at a set point from both sides. The metric of a pool does not show its spare capacity. */
     boolean hasSetPoint() {
         if (goal.direction() == Goal.Direction.TRACK) return true;
-        return controller.prior() != null && !measuresWork() && !(isCapacity() && !Double.isNaN(seen.usage()));
+        return controller.prior() != null && !isCapacity();
     }
 
     /** Returns what the metric follows: the length of a queue rather than its limit. */
@@ -149,8 +203,12 @@ final class GoalModel {
         return state.work.isYoungerThan(controller.timing().settleMillis(), seen.nowMillis());
     }
 
-    /** Learns from a tick whose measurement contains only data from after the last change. */
-    void learn() {
+    /**
+     * Learns from a tick whose measurement contains only data from after the last change.
+     *
+     * @return the measurement before that change if this is the first such tick, else null
+     */
+    @Nullable OperatingPoint learn() {
         OperatingPoint baseline = state.baseline;
         OperatingPoint last = state.last;
         state.baseline = null;
@@ -161,23 +219,10 @@ final class GoalModel {
             state.metricNoise = updateNoise(state.metricNoise, metricChange(last, here));
         }
         OperatingPoint conditions = state.conditions;
-        if (conditions != null && hasChangedSince(conditions)) state.forgetLimits();
-        if (isRetryDue()) {
-            state.worseAbove = Double.NaN;
-            state.workElasticity = 0;
-        }
-    }
-
-    /**
-     * At the value with the most throughput, a recovery downstream changes no measurement. So a small step is tried again, after
-     * half as long as the goal had been missed.
-     */
-    private boolean isRetryDue() {
-        if (!measuresWork() || !state.effective || Double.isNaN(state.worseBelow + state.worseAbove)) return false;
-        long waitMillis =
-                Math.max(controller.timing().calmMillis(), (state.conditionsMillis - state.missedSinceMillis) / 2);
-        return seen.nowMillis() - state.conditionsMillis
-                >= Math.max(waitMillis, 2 * controller.timing().settleMillis());
+        boolean old =
+                seen.nowMillis() - state.conditionsMillis >= controller.timing().memoryMillis();
+        if (conditions != null && (old || hasChangedSince(conditions))) state.forgetLimits();
+        return baseline;
     }
 
     /** One change counts for at most three deviations, so that a shift of the load is not mistaken for noise. */
@@ -188,8 +233,14 @@ final class GoalModel {
                 NOISE_MIN, StrictMath.sqrt(noise * noise + NOISE_WEIGHT * (deviation * deviation - noise * noise)));
     }
 
+    /** Returns whether the system behaves differently than it did at the same value of the key. */
+    boolean hasChangedSince(ValueResult then) {
+        if (then.value() != here.value()) return true;
+        if (then.growing() && !measuresWork()) return result.drift() < (1 - DRIFT_SHIFT) * then.drift();
+        return hasChangedSince(then.point());
+    }
+
     private boolean hasChangedSince(OperatingPoint then) {
-        if (seen.nowMillis() - state.conditionsMillis >= controller.timing().memoryMillis()) return true;
         if (then.value() != here.value()) return false;
         if (!measuresWork()) return Math.abs(metricChange(then, here)) > StrictMath.log(METRIC_SHIFT);
         double change = Math.abs(workChange(then, here));
@@ -201,9 +252,7 @@ final class GoalModel {
         ResponseCurve curve = curve(input(from), from.metric());
         boolean gaveBack = !hasSetPoint() && goal.excess(from.metric()) <= 0;
         checked.put(GoalStep.CHECKED_FROM, from.value());
-        checked.put(
-                GoalStep.CHECKED_PREDICTION,
-                gaveBack ? from.metric() : curve.predict(input(from), from.metric(), input(here)));
+        if (!gaveBack) checked.put(GoalStep.CHECKED_PREDICTION, predict(from, input(here)));
         if (measuresWork()) checked.put(GoalStep.CHECKED_THROUGHPUT, from.throughput());
         // Spare capacity is on the flat part of the curve, which says nothing about the steep part.
         if (gaveBack) return;
@@ -217,28 +266,39 @@ final class GoalModel {
             state.elasticity = Math.abs(curve.learn(keyChange, metricChange(from, here), state.metricNoise)
                     .elasticity());
         boolean reached = goal.excess(from.metric()) > 0 && goal.excess(here.metric()) <= 0;
-        if (reached && !hasSetPoint() && (here.value() - from.value()) * relief() > 0)
-            state.fail(from.value(), here.throughput(), seen.nowMillis());
-        if (measuresWork()) checkWork(from, keyChange, reached);
-        else checkMetric(from, reached);
+        if (hasSetPoint()) {
+            checkMetric(from, reached);
+        } else if (reached && (here.value() - from.value()) * relief() > 0) {
+            state.effective = true;
+            state.workElasticity = 1;
+            if (relief() < 0) state.fail(from.value(), here.throughput(), seen.nowMillis());
+        }
     }
 
-    /** An increase stays only if more work completes or the goal comes clearly closer. */
-    private void checkWork(OperatingPoint from, double keyChange, boolean reached) {
-        double workChange = workChange(from, here);
-        double least = Math.max(detectable(state.work.noise()), WORK_SHARE_MIN * Math.abs(keyChange));
-        double way = Math.abs(curve(from.value(), from.metric()).metricChange(from.metric(), goal.value()));
-        double progress = metricChange(from, here) * goal.wantedChange(from.metric());
-        boolean closer = progress > Math.max(detectable(state.metricNoise), PROGRESS_MIN * way);
-        if (keyChange != 0 && !Double.isNaN(workChange))
-            state.workElasticity = Math.abs(workChange) > least ? Math.max(-1, Math.min(1, workChange / keyChange)) : 0;
-        boolean sheds = keyChange < 0 && state.work.isNoisy() && workChange > WORK_LOSS_MAX * keyChange;
-        if (reached || sheds || workChange > least || (closer && here.throughput() > 0 && !(workChange < -least))) {
-            state.effective = true;
-            state.limit(from.value(), here, seen.nowMillis());
-        } else {
-            undo(from);
+    /** Returns whether one value did clearly better than another: more work completed, or the goal came closer. */
+    boolean isBetter(ValueResult one, ValueResult other) {
+        if (!measuresWork()) {
+            if (one.growing() || other.growing())
+                return one.drift() < other.drift() - DRIFT_BETTER * Math.abs(other.drift());
+            return isClearlyCloser(one, other);
         }
+        ResponseCurve curve = curve(other.value(), other.point().metric());
+        double workChange = workChange(other.point(), one.point());
+        double least = Math.max(
+                detectable(state.work.noise()), WORK_SHARE_MIN * Math.abs(curve.keyChange(other.value(), one.value())));
+        double way = Math.abs(curve.metricChange(other.point().metric(), goal.value()));
+        boolean closer = isClearlyCloser(one, other) && progress(one, other) > PROGRESS_MIN * way;
+        return workChange > least || (closer && one.point().throughput() > 0 && !(workChange < -least));
+    }
+
+    /** Returns whether the metric of one value is closer to the goal than that of another, by more than its noise. */
+    boolean isClearlyCloser(ValueResult one, ValueResult other) {
+        return progress(one, other) > detectable(state.metricNoise);
+    }
+
+    private double progress(ValueResult one, ValueResult other) {
+        return metricChange(other.point(), one.point())
+                * goal.wantedChange(other.point().metric());
     }
 
     private void checkMetric(OperatingPoint from, boolean reached) {
@@ -261,11 +321,12 @@ final class GoalModel {
             giveUp(origin);
     }
 
-    /** A lowered value is harmless and stays, and so does headroom that a working key has used. A raised value without an effect may take effect at the next restart. */
+    /** A key that has never had an effect returns to its declared value. Headroom that a working key has used stays. */
     private void giveUp(OperatingPoint origin) {
         boolean triesOtherWay = !knowsDirection() && state.conditions == null;
         if (state.effective && goal.direction() != Goal.Direction.TRACK && goal.excess(here.metric()) <= 0)
             state.limit(2 * here.value() - origin.value(), here, seen.nowMillis());
+        else if (!state.effective && !triesOtherWay) state.undoTo = controller.home(seen);
         else if (here.value() > origin.value() || !knowsDirection()) undo(origin);
         if (triesOtherWay) state.sign = -sign();
         else if (!state.effective)

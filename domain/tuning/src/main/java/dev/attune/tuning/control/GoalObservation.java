@@ -5,6 +5,7 @@ package dev.attune.tuning.control;
  *
  * @param changedMillis the earliest time at which the key can have got a value that is seen for the first time
  * @param current the value of the key
+ * @param declared the value that people released
  * @param lastGood the last value that is known to be good
  * @param metricBefore the metric two ticks ago
  * @param throughput completed work per second and instance
@@ -17,6 +18,7 @@ public record GoalObservation(
         long nowMillis,
         long changedMillis,
         double current,
+        double declared,
         double lastGood,
         double metric,
         double metricBefore,
@@ -30,6 +32,7 @@ public record GoalObservation(
                 nowMillis,
                 changedMillis,
                 current,
+                declared,
                 lastGood,
                 metric,
                 metricBefore,

@@ -66,13 +66,14 @@ final class GoalState {
 
     double priorGain = Double.NaN;
 
-    /** The elasticity of the throughput in the last move: 1 if the key is the bottleneck, 0 or less if something else is. */
+    /** 1 if the key was the bottleneck in the last move, and 0 or less if something else was. */
     double workElasticity = 1;
 
     /** The relative standard deviation of the metric while the key stays the same. */
     double metricNoise = 0.02;
 
     final ThroughputAverage work = new ThroughputAverage();
+    final ReliefState relief = new ReliefState();
 
     /** The measurement of the last tick, and the value that it proposed. */
     @Nullable OperatingPoint last;
@@ -113,7 +114,10 @@ final class GoalState {
         } else if (baseline == null) {
             baseline = last;
         }
-        if (!undone && !own) forgetLimits();
+        if (!undone && !own) {
+            forgetLimits();
+            relief.endSteps();
+        }
         previous = undone ? Double.NaN : value;
         changedMillis = Double.isNaN(value) ? 0 : seen.changedMillis();
         value = seen.current();
@@ -177,7 +181,7 @@ final class GoalState {
                 && !(seen.throughput() < failedThroughput * LOAD_FALLEN);
     }
 
-    /** Returns the stored form. It starts with the state of version 7b562636, which can lead again during a rolling upgrade. */
+    /** Returns the stored form. It starts with the states of earlier versions, which can lead again during a rolling upgrade. */
     Bytes encode() {
         Encoder out = new Encoder(512);
         for (long time : new long[] {
@@ -197,10 +201,11 @@ final class GoalState {
         writeOptional(out, origin);
         writeOptional(out, conditions);
         work.write(out);
+        relief.write(out);
         return out.toBytes();
     }
 
-    /** Reads what {@link #encode} or version 7b562636 wrote. Empty bytes are the initial state. */
+    /** Reads what {@link #encode} or an earlier version wrote. Empty bytes are the initial state. */
     static GoalState decode(Bytes bytes) {
         GoalState state = new GoalState();
         if (bytes.isEmpty()) return state;
@@ -242,6 +247,7 @@ final class GoalState {
         origin = readOptional(in);
         conditions = readOptional(in);
         work.read(in);
+        if (in.remaining() > 0) relief.read(in);
     }
 
     private static void writeOptional(Encoder out, @Nullable OperatingPoint point) {

@@ -18,8 +18,11 @@ public record GoalStep(Proposal proposal, Bytes state, boolean restores, String 
     /** The evidence with the step of the key, below which the learned curve is linear. */
     public static final String KEY_STEP = "keyStep";
 
-    /** The evidence with the learned elasticity of the throughput. */
-    public static final String THROUGHPUT_ELASTICITY = "throughputElasticity";
+    /** The evidence with the declared value. Decisions of version 1cd661d2 and earlier, which had other rules, lack it. */
+    public static final String DECLARED = "declared";
+
+    /** The evidence with the throughput that was compared, which may be an average of several ticks. */
+    public static final String THROUGHPUT = "throughput";
 
     /** The evidence with the metric that is expected after the change. */
     public static final String PREDICTED = "predicted";

@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 /**
  * What a goal policy had learned at one decision, for display.
  *
- * @param elasticity the percentage by which the metric changes when the key rises by 1%
+ * @param elasticity the percentage by which the metric changes when the key rises by 1%: fitted to the observations,
+ *     or the first estimate if there is only one
  * @param curve the predicted metric around the observations, by ascending value
  * @param observations the latest measurement at each of the last few values, by ascending value
  */
@@ -33,13 +34,14 @@ public record LearnedModel(double elasticity, List<OperatingPoint> curve, List<O
         double low = first - MARGIN * Math.abs(first);
         double width = last + MARGIN * Math.abs(last) - low;
         ResponseCurve response = ResponseCurve.of(
-                elasticity, evidence.getOrDefault("goal", 0.0), evidence.getOrDefault(GoalStep.KEY_STEP, 1.0));
+                        elasticity, evidence.getOrDefault("goal", 0.0), evidence.getOrDefault(GoalStep.KEY_STEP, 1.0))
+                .fit(sorted);
         List<OperatingPoint> curve = IntStream.rangeClosed(0, CURVE_SEGMENTS)
                 .mapToDouble(i -> low + width * i / CURVE_SEGMENTS)
                 .mapToObj(value -> new OperatingPoint(
                         value, Double.NaN, response.predict(latest.value(), latest.metric(), value), Double.NaN))
                 .filter(each -> Double.isFinite(each.metric()))
                 .toList();
-        return Optional.of(new LearnedModel(elasticity, curve, sorted));
+        return Optional.of(new LearnedModel(response.elasticity(), curve, sorted));
     }
 }

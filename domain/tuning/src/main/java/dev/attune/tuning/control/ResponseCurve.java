@@ -1,5 +1,8 @@
 package dev.attune.tuning.control;
 
+import dev.attune.tuning.statistic.LeastSquares;
+import java.util.List;
+
 /**
  * The learned response of a goal's metric to its key: a power law through the latest measurement.
  *
@@ -56,6 +59,17 @@ record ResponseCurve(double elasticity, double keyUnit, double metricUnit) {
         double weight = expected * expected / (expected * expected + NOISE_DOUBT * noise * noise);
         double factor = 1 + weight * (metricChange / expected - 1);
         return withElasticity(elasticity * Math.max(1 / UPDATE_FACTOR_MAX, Math.min(UPDATE_FACTOR_MAX, factor)));
+    }
+
+    /** Returns the curve that fits measurements at different values best, whatever its sign; this curve with fewer than two. */
+    ResponseCurve fit(List<OperatingPoint> points) {
+        if (points.size() < 2) return this;
+        double[] keys =
+                points.stream().mapToDouble(each -> keyChange(0, each.value())).toArray();
+        double[] metrics = points.stream()
+                .mapToDouble(each -> metricChange(0, each.metric()))
+                .toArray();
+        return new ResponseCurve(LeastSquares.fit(keys, metrics).slope(), keyUnit, metricUnit);
     }
 
     /** Returns the logarithm of the ratio of two values of the key. */

@@ -123,6 +123,7 @@ public record Decider(
                 tick.nowMillis(),
                 changed >= tick.nowMillis() - tick.elapsedMillis() ? changed : tick.nowMillis(),
                 tick.current().number(),
+                tick.declared(),
                 tick.lastGood().number(),
                 tick.value("metric"),
                 tick.value(Tick.BEFORE),

@@ -109,24 +109,30 @@ public final class Explanation {
                     .append(number(evidence.get(GoalStep.PREDICTED)))
                     .append(unit);
         Double from = evidence.get(GoalStep.CHECKED_FROM);
-        if (from != null)
-            text.append("; the move from " + Setting.of(from).text() + " predicted "
-                    + number(evidence.getOrDefault(GoalStep.CHECKED_PREDICTION, Double.NaN)) + unit + ", measured "
-                    + number(metric.value()) + unit);
+        Double predicted = evidence.get(GoalStep.CHECKED_PREDICTION);
+        if (from != null && predicted != null)
+            text.append("; the move from " + Setting.of(from).text() + " predicted " + number(predicted) + unit
+                    + ", measured " + number(metric.value()) + unit);
+        return text + describeThroughput(evidence);
+    }
+
+    private static String describeThroughput(Map<String, Double> evidence) {
         Double before = evidence.get(GoalStep.CHECKED_THROUGHPUT);
-        if (before != null)
-            text.append("; the throughput per instance went from " + number(before) + "/s to "
-                    + number(decision.tick().value(Tick.THROUGHPUT)) + "/s");
-        return text.toString();
+        Double after = evidence.get(GoalStep.THROUGHPUT);
+        if (before == null || after == null) return "";
+        return "; the throughput per instance went from " + number(before) + "/s to " + number(after) + "/s";
     }
 
     /** Returns a sentence with the prediction and the result of the move that a decision has checked; empty if there was none. */
     public static String describeCheckedMove(Decision decision) {
-        Double predicted = decision.proposal().evidence().get(GoalStep.CHECKED_PREDICTION);
+        Map<String, Double> evidence = decision.proposal().evidence();
+        Double predicted = evidence.get(GoalStep.CHECKED_PREDICTION);
         if (predicted == null) return "";
         String unit = findUnit(findQuery(decision.tick()));
         return "Predicted " + number(predicted) + unit + ", measured "
-                + number(decision.tick().value("metric")) + unit + ".";
+                + number(decision.tick().value("metric")) + unit
+                + describeThroughput(evidence)
+                + (evidence.getOrDefault(GoalStep.MISSED_SECONDS, 0.0) > 0 ? "; the goal is still missed." : ".");
     }
 
     /** Returns the query of a goal's metric; empty if the metric combines several. */

@@ -49,6 +49,9 @@ public record Tick(
     /** The signal with each instance's share of the policy's total; absent without a total. */
     public static final String CEILING = "ceiling";
 
+    /** The signal with the value that people released; if it is absent, that is the current value. */
+    public static final String DECLARED = "declared";
+
     public Tick {
         if (nowMillis < 0 || elapsedMillis < 0)
             throw new IllegalArgumentException("time: " + nowMillis + ", " + elapsedMillis + " (expected: >= 0)");
@@ -66,6 +69,10 @@ public record Tick(
     double value(String signal) {
         Evaluation evaluation = signals.get(signal);
         return evaluation == null ? Double.NaN : evaluation.value();
+    }
+
+    double declared() {
+        return Double.isNaN(value(DECLARED)) ? current.number() : value(DECLARED);
     }
 
     /** Returns the highest value that the total over all instances allows. */

@@ -1,6 +1,7 @@
 package dev.attune.tuning.policy;
 
 import dev.attune.tuning.control.ValueRange;
+import dev.attune.tuning.guard.Limits;
 import dev.attune.tuning.policy.Action.Combine;
 import dev.attune.tuning.policy.Action.Strategy;
 import java.util.ArrayList;
@@ -51,8 +52,8 @@ final class ActionReader {
     /** As given, else the envelope in whole numbers; none for words. */
     private static List<ValueRange> ranges(Fields spec, int keys, TuningPolicy.Rhythm rhythm) {
         List<ValueRange> ranges = new ArrayList<>();
-        if (spec.has("range")) ranges.add(range(spec.need("range")));
-        for (Node each : spec.list("ranges")) ranges.add(range(each));
+        if (spec.has("range")) ranges.add(range(spec.need("range"), rhythm.limits()));
+        for (Node each : spec.list("ranges")) ranges.add(range(each, rhythm.limits()));
         double low = rhythm.limits().low();
         double high = rhythm.limits().high();
         if (ranges.isEmpty() && Double.isFinite(low) && Double.isFinite(high))
@@ -65,10 +66,14 @@ final class ActionReader {
         return ranges;
     }
 
-    private static ValueRange range(Node node) {
+    private static double readBound(Fields range, String name, double envelope) {
+        return range.has(name) || !Double.isFinite(envelope) ? Fields.number(range.need(name), name) : envelope;
+    }
+
+    private static ValueRange range(Node node, Limits envelope) {
         Fields range = new Fields(node);
-        double min = Fields.number(range.need("min"), "min");
-        double max = Fields.number(range.need("max"), "max");
+        double min = readBound(range, "min", envelope.low());
+        double max = readBound(range, "max", envelope.high());
         double step = range.number("step", 1);
         ValueRange.Scale scale = range.word("scale", ValueRange.Scale.values(), ValueRange.Scale.LINEAR);
         ValueRange.Relief relief = range.word("relief", ValueRange.Relief.values(), ValueRange.Relief.NONE);

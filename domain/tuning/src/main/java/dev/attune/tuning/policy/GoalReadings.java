@@ -7,7 +7,6 @@ import dev.attune.tuning.expression.Evaluation;
 import dev.attune.tuning.expression.Expression;
 import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.signal.Reading;
-import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.statistic.Moments;
 import java.util.ArrayList;
@@ -22,10 +21,6 @@ record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query
 
     /** An outlier is worse than the median of the other instances by this factor. */
     private static final double OUTLIER_FACTOR = 1.5;
-
-    /** Excludes failed requests in the conventions of Micrometer and OpenTelemetry. Other metrics lack these labels. */
-    private static final Selector SUCCEEDED =
-            Selector.parse("any{outcome!=\"SERVER_ERROR\",http_response_status_code!~\"5..\"}");
 
     /** Adds the inputs to the evaluated expressions. If there are outliers, it replaces the metric with that of the others. */
     void addTo(Map<String, Evaluation> signals) {
@@ -44,8 +39,10 @@ record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query
         long ago = Tick.BEFORE_TICKS * policy.rhythm().tickMillis();
         Evaluation before = method.metric().evaluate(usual.at(query.nowMillis() - ago), facts);
         if (!before.isMissing()) signals.put(Tick.BEFORE, before);
-        double throughput =
-                readThroughput(usual) / Math.max(1, usual.instanceIds().size());
+        Expression completed = method.throughput();
+        if (completed == null) return;
+        double throughput = completed.evaluate(usual, facts).value()
+                / Math.max(1, usual.instanceIds().size());
         if (Double.isFinite(throughput)) signals.put(Tick.THROUGHPUT, new Evaluation(throughput, "", List.of()));
     }
 
@@ -75,21 +72,8 @@ record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query
     private boolean protectsEachInstance() {
         Goal goal = method.goal();
         boolean lowers = policy.action().range().map(ValueRange::relief).orElseThrow() == ValueRange.Relief.DOWN
+                || method.helps() < 0
                 || method.gain() * goal.wantedChange(goal.value()) < 0;
         return goal.kind() == Goal.Kind.SUPERHARD || (goal.kind() == Goal.Kind.HARD && lowers);
-    }
-
-    /** Returns the policy's throughput, else the rate of the histogram or of the divisor that the metric reads, else NaN. */
-    private double readThroughput(SignalQuery usual) {
-        Expression given = method.throughput();
-        if (given != null) return given.evaluate(usual, facts).value();
-        List<Selector> selectors = method.metric().selectors();
-        if (selectors.isEmpty()) return Double.NaN;
-        Selector last = selectors.get(selectors.size() - 1);
-        if (!usual.isHistogram(last) && !(selectors.size() > 1 && usual.countsEvents(last))) return Double.NaN;
-        List<Selector.Matcher> matchers = new ArrayList<>(last.matchers());
-        matchers.addAll(SUCCEEDED.matchers());
-        return usual.rate(new Selector(last.metric(), matchers), method.metric().longestWindowMillis())
-                .value();
     }
 }

@@ -66,6 +66,11 @@ record HttpGuardJudge(
                 .orElse(throughput);
     }
 
+    /** Returns a result if the canaries work and the instances with the old release do not. */
+    Optional<RepairDetector.Repair> findRepair(HttpMetrics metrics) {
+        return new RepairDetector(query, metrics, endsBefore(), endsAfter()).find(canaries, baseline);
+    }
+
     /** With several routes, the plain mean is noisy. It still fails a release that makes a rare route much slower. */
     private GuardVerdict judgeLatency(Guard guard, HttpMetrics metrics) {
         StepTotals seconds = query.totals(metrics.seconds());

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * because health checks succeed while the application's own requests hang.
  *
  * @param accepted all but 4xx responses, which are what a wrong path or credential produces
+ * @param succeeded neither 4xx nor 5xx responses, which are often much faster than real work
  * @param seconds the sum of the durations of {@code succeeded}; the same selector if that is a histogram
  * @param routeLabel the label that tells the routes apart
  */
@@ -43,7 +44,7 @@ record HttpMetrics(
 
     private static HttpMetrics of(String count, String sum, String route, String status) {
         String own = "{" + route + "!~\".*/actuator.*\"";
-        String succeeded = own + "," + status + "!~\"5..\"}";
+        String succeeded = own + "," + status + "!~\"[45]..\"}";
         return new HttpMetrics(
                 Selector.parse(count + own + "}"),
                 Selector.parse(count + own + "," + status + "!~\"4..\"}"),

@@ -11,9 +11,11 @@ public sealed interface Method {
     /**
      * A metric is to meet a goal.
      *
-     * @param gain of the metric to the key; NaN to take it from the profile, or to search without one
+     * @param gain of the metric to the key; NaN to take it from the profile, or to learn it
      * @param proxy what the key bounds from above and the metric follows; null when the metric follows the key itself
-     * @param throughput completed work per second; null to derive it from the metric
+     * @param throughput completed work per second; null unless the key is the size of a pool
+     * @param helps the value of the field {@code helps}: 1 for higher, -1 for lower, 0 if it is absent
+     * @param reclaims the value of the field {@code reclaim}
      * @param preset whether a preset states the goal
      */
     record ByGoal(
@@ -22,6 +24,8 @@ public sealed interface Method {
             double gain,
             @Nullable Expression proxy,
             @Nullable Expression throughput,
+            int helps,
+            boolean reclaims,
             boolean preset)
             implements Method {}
 

@@ -1,5 +1,6 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.Tick;
 import dev.attune.tuning.expression.Evaluation;
 import dev.attune.tuning.expression.Expression;
@@ -43,7 +44,15 @@ public record PolicyInputs(SortedMap<String, Evaluation> signals, GuardFacts.Bin
         return binding.holds() ? GuardFacts.Binding.YES : GuardFacts.Binding.NO;
     }
 
-    /** The same inputs as nobody knows them, for {@code why}. */
+    /** Returns these inputs with the declared value of the key, if that is a number. */
+    public PolicyInputs withDeclared(Setting declared) {
+        if (!declared.isNumber()) return this;
+        TreeMap<String, Evaluation> all = new TreeMap<>(signals);
+        all.put(Tick.DECLARED, new Evaluation(declared.number(), "", List.of()));
+        return new PolicyInputs(all, binding);
+    }
+
+    /** Returns these inputs with every value missing for a reason. */
     public PolicyInputs withheld(String why) {
         TreeMap<String, Evaluation> missing = new TreeMap<>();
         signals.forEach((name, each) -> missing.put(name, new Evaluation(Double.NaN, why, each.inputs())));

@@ -245,8 +245,26 @@ public final class PolicyReader {
         @Nullable Expression proxy = optional(goal, goal.has("deputy") ? "deputy" : "proxy", Result.NUMBER);
         @Nullable Expression throughput = optional(goal, "throughput", Result.NUMBER);
         Goal checked = Fields.checked(goal.node(), () -> new Goal(value, kind, direction, log, deadBand, share));
+        int helps = readHelps(goal, checked, gain);
+        boolean reclaims = goal.flag("reclaim");
         goal.end();
-        return new Method.ByGoal(metric, checked, gain, proxy, throughput, preset);
+        return new Method.ByGoal(metric, checked, gain, proxy, throughput, helps, reclaims, preset);
+    }
+
+    private enum Helps {
+        HIGHER,
+        LOWER
+    }
+
+    private static int readHelps(Fields fields, Goal goal, double gain) {
+        if (!fields.has("helps")) return 0;
+        int helps = fields.word("helps", Helps.values(), Helps.HIGHER) == Helps.HIGHER ? 1 : -1;
+        if (goal.direction() == Goal.Direction.TRACK)
+            throw Fields.mistake(fields.need("helps"), "helps: with track (expected: below or above)");
+        if (gain * helps * goal.wantedChange(goal.value()) < 0)
+            throw Fields.mistake(
+                    fields.need("helps"), "helps: contradicts the sign of gain (expected: the same direction)");
+        return helps;
     }
 
     private Method threshold(Fields spec) {

@@ -22,6 +22,7 @@ enum Preset {
     private static final String REQUESTS = "http_server_requests_seconds";
     private static final String FAILED_REQUESTS = REQUESTS + "{status=~\"5..\"}";
     private static final int FAILED_REQUESTS_MIN = 3;
+    private static final int DEVIATIONS = 3;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
     final List<String> parameters;
@@ -59,6 +60,7 @@ enum Preset {
                         map(
                                 "metric", "avg(hikaricp_connections_acquire_seconds" + pool + ", " + window + ")",
                                 "below", number(positive(spec, "maxWait", spec.duration("maxWait", 50) / 1_000.0)),
+                                "helps", "higher",
                                 "proxy", "max(hikaricp_connections_active" + pool + ", " + time(steps, 3) + ")",
                                 "throughput", "rate(hikaricp_connections_usage_seconds" + pool + ", " + window + ")"),
                 "limits", map("tick", tick(steps)));
@@ -75,9 +77,14 @@ enum Preset {
         String prefix = "adapter_" + adapter + "_";
         String window = time(steps, 3);
         Map<String, Object> goal = map(
-                "metric", "avg(" + prefix + "waiting, " + window + ")",
-                "below", number(positive(spec, "maxWaiting", spec.number("maxWaiting", 2))),
-                "proxy", "max(" + prefix + "active, " + window + ")");
+                "metric",
+                "avg(" + prefix + "waiting, " + window + ")",
+                "below",
+                number(positive(spec, "maxWaiting", spec.number("maxWaiting", 2))),
+                "helps",
+                "higher",
+                "proxy",
+                "max(" + prefix + "active, " + window + ")");
         if (!counter.isEmpty()) goal.put("throughput", "rate(" + prefix + counter + ", " + window + ")");
         return map("key", key, "range", range(spec), "goal", goal, "limits", map("tick", tick(steps)));
     }
@@ -111,16 +118,20 @@ enum Preset {
     private static Map<String, Object> flagOff(Fields spec, Steps steps) {
         String window = time(steps, 2);
         String share = "ratio(" + FAILED_REQUESTS + ", " + REQUESTS + ", " + window + ")";
-        // The product is the number of failures. It is 0, not missing, before the first failure.
-        String errors = share + " > " + number(share(spec, "errorRate", 0.05)) + " && " + share + " * increase("
-                + REQUESTS + ", " + window + ") > " + (FAILED_REQUESTS_MIN - 0.5);
+        double limit = share(spec, "errorRate", 0.05);
+        String requests = "increase(" + REQUESTS + ", " + window + ")";
+        String excess = "(" + share + " - " + number(limit) + ")";
+        // The first product is the number of failures. It is 0, not missing, before the first failure.
+        // The second is the squared distance from the limit, which must exceed what random failures explain.
+        String errors = share + " > " + number(limit) + " && " + share + " * " + requests + " > "
+                + (FAILED_REQUESTS_MIN - 0.5) + " && " + excess + " * " + excess + " * " + requests + " > "
+                + number(StrictMath.rint(1e6 * DEVIATIONS * DEVIATIONS * limit * (1 - limit)) / 1e6);
         Map<String, Object> trigger =
                 map("when", alertOr(spec, errors), "for", "0s", "set", spec.has("set") ? spec.need("set") : "false");
         if (!spec.has("alert"))
             trigger.put(
                     "explain",
-                    "the share of failed requests is {1} (limit: " + number(share(spec, "errorRate", 0.05))
-                            + ", with at least " + FAILED_REQUESTS_MIN + " failures)");
+                    "the share of failed requests is {1} (limit: " + number(limit) + ", plus a margin for chance)");
         // Turning the flag off ends the errors, so their absence does not show that the feature works.
         if (!spec.has("return")) trigger.put("clear", "false");
         return map("steps", trigger, "limits", map("tick", tick(steps), "cooldown", "0s"));

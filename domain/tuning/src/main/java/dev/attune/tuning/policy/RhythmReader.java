@@ -29,7 +29,8 @@ final class RhythmReader {
         double low = envelope.isEmpty() ? Double.NEGATIVE_INFINITY : Fields.number(envelope.get(0), "envelope");
         double high = envelope.isEmpty() ? Double.POSITIVE_INFINITY : Fields.number(envelope.get(1), "envelope");
         Fields given = spec.optionalMap("limits");
-        long tick = given.duration("tick", Math.max(1_000, steps.scale(TICK_MILLIS)));
+        boolean directed = method instanceof Method.ByGoal goal && goal.helps() != 0;
+        long tick = given.duration("tick", Math.max(1_000, directed ? steps.millis() : steps.scale(TICK_MILLIS)));
         int perHour = given.count("perHour", CHANGES_PER_HOUR);
         OnMissing onMissing = onMissing(given, steps);
         double coverage = given.number("minCoverage", Quality.DEFAULT.coverageMin());

@@ -77,13 +77,22 @@ public record StageAnalysis(
     public StageVerdict judge(
             StageJudge judge, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
         SentMetrics sent = store.metricNames(nowMillis);
+        HttpGuardJudge requests = new HttpGuardJudge(
+                query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change, disturbances);
+        Optional<RepairDetector.Repair> repair = guards.stream().anyMatch(GuardSpec.Http.class::isInstance)
+                ? HttpMetrics.find(sent).flatMap(requests::findRepair)
+                : Optional.empty();
+        List<GuardSpec> excused = guards.stream()
+                .filter(each -> repair.isPresent() && repair.get().excuses(each))
+                .toList();
         List<GuardSpec> measured = guards.stream()
+                .filter(each -> !excused.contains(each))
                 .filter(each -> GuardMetrics.judgeUnsent(each, sent).isEmpty())
                 .map(each -> HttpMetrics.resolve(each, sent))
                 .toList();
         StageVerdict verdict = judgeMeasured(judge, measured, stage, earlier);
-        HttpGuardJudge requests = new HttpGuardJudge(
-                query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change, disturbances);
+        for (GuardSpec guard : excused)
+            verdict = verdict.with(repair.orElseThrow().pass(guard.guard()), false);
         for (GuardSpec guard : measured)
             if (guard instanceof GuardSpec.Http http)
                 verdict = verdict.with(

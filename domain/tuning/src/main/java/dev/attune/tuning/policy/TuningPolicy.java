@@ -1,8 +1,10 @@
 package dev.attune.tuning.policy;
 
 import dev.attune.tuning.control.Controller;
+import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
 import dev.attune.tuning.control.HillClimb;
+import dev.attune.tuning.control.KeyDirection;
 import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ValueRange;
@@ -49,6 +51,10 @@ public record TuningPolicy(
 
     /** Windows end up to two steps in the past. */
     private static final int LAG_STEPS = 2;
+
+    /** The message for a goal that {@link #lacksDirection}. */
+    public static final String NO_DIRECTION =
+            "the goal does not say which values of the key help; add helps: higher or helps: lower";
 
     /** No leader waits longer than this. */
     public static final long WARM_UP_MILLIS_MAX = 900_000;
@@ -178,7 +184,8 @@ public record TuningPolicy(
         if (method instanceof Method.ByGoal goal) {
             if (range == null) throw new IllegalArgumentException("range: none (expected: a range or an envelope)");
             Model prior = model(goal, profiled);
-            controller = new GoalController(goal.goal(), prior, narrow(range), timing(goal, profiled));
+            controller = new GoalController(
+                    goal.goal(), prior, narrow(range), timing(goal, profiled), direction(goal, prior));
             if (prior == null) limits = rhythm.limitsWithoutGain();
         } else if (method instanceof Method.ByThreshold threshold) {
             controller = range == null
@@ -195,6 +202,28 @@ public record TuningPolicy(
                 new GuardChain(range, limits),
                 rhythm.tickMillis(),
                 rhythm.onMissing());
+    }
+
+    /** Without {@code helps}, a target or the gain of a limit also asks for the headroom beyond the declared value. */
+    private static KeyDirection direction(Method.ByGoal method, @Nullable Model prior) {
+        Goal goal = method.goal();
+        boolean limit = prior != null && prior.gain() * goal.wantedChange(goal.value()) < 0;
+        boolean setPoint = method.helps() == 0 && (limit || goal.direction() == Goal.Direction.TRACK);
+        boolean share = goal.direction() == Goal.Direction.BELOW
+                && goal.value() < 1
+                && Expression.calls(method.metric().text(), "ratio");
+        return new KeyDirection(method.helps(), method.reclaims() || setPoint, share);
+    }
+
+    /** Returns whether this is a goal that does not say which direction of its key helps. */
+    public boolean lacksDirection() {
+        return method instanceof Method.ByGoal goal
+                && goal.goal().direction() != Goal.Direction.TRACK
+                && goal.helps() == 0
+                && Double.isNaN(goal.gain())
+                && action.range()
+                        .filter(each -> each.relief() != ValueRange.Relief.NONE)
+                        .isEmpty();
     }
 
     private GoalController.Timing timing(Method.ByGoal goal, @Nullable Model profiled) {
@@ -234,6 +263,7 @@ public record TuningPolicy(
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (method instanceof Method.ByThreshold threshold) warnings.addAll(threshold.warnings());
+        if (lacksDirection()) warnings.add(NO_DIRECTION);
         for (Expression each : expressions()) warnings.addAll(each.findUnknownLogLevels());
         for (GuardSpec each : guards)
             if (each instanceof GuardSpec.Level level)

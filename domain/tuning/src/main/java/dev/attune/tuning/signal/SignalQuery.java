@@ -63,11 +63,6 @@ public final class SignalQuery {
         return fleet.cohorts().keySet();
     }
 
-    /** Returns whether the selector matches a histogram. */
-    public boolean isHistogram(Selector selector) {
-        return store.select(selector, fleet).stream().anyMatch(DistributionSeries.class::isInstance);
-    }
-
     /** Returns whether the selector matches a counter or a histogram. */
     public boolean countsEvents(Selector selector) {
         return store.stream(selector, fleet, each -> !(each instanceof GaugeSeries))

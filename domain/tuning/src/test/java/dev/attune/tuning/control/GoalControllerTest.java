@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.attune.model.Bytes;
 import dev.attune.model.wire.Encoder;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +79,30 @@ class GoalControllerTest {
     }
 
     @Test
+    void theStateOfThePreviousModel_isRead_andItsLayoutIsStillWritten() {
+        GoalState state = new GoalState();
+        state.value = 12;
+        Encoder added = new Encoder();
+        state.relief.write(added);
+        byte[] stored = state.encode().toArray();
+        byte[] released = Arrays.copyOf(stored, stored.length - added.toArray().length);
+
+        assertThat(GoalState.decode(Bytes.wrap(released)).encode()).isEqualTo(state.encode());
+    }
+
+    @Test
+    void theShownModel_agreesWithItsObservations_whateverWasAssumed() {
+        GoalState state = new GoalState();
+        state.addObservation(new OperatingPoint(200, Double.NaN, 2.32, Double.NaN));
+        state.addObservation(new OperatingPoint(400, Double.NaN, 4.64, Double.NaN));
+
+        LearnedModel model = LearnedModel.of(Map.of(GoalStep.ELASTICITY, -0.03, "goal", 1.0), state.encode())
+                .orElseThrow();
+
+        assertThat(model.elasticity()).isEqualTo(1, within(0.01));
+    }
+
+    @Test
     void aModel_isFittedFromAProfile_andRefusedWhenTheMetricDoesNotFollow() {
         List<Model.Sample> follows = List.of(
                 new Model.Sample(1, new double[] {12, 12}),
@@ -103,6 +129,7 @@ class GoalControllerTest {
                 1_000_000,
                 0,
                 current,
+                current,
                 40,
                 metric,
                 Double.NaN,
@@ -111,7 +138,7 @@ class GoalControllerTest {
                 Double.POSITIVE_INFINITY,
                 true,
                 false);
-        return new GoalController(goal, new Model(gain, 4, 0.02, 0), RANGE, timing)
+        return new GoalController(goal, new Model(gain, 4, 0.02, 0), RANGE, timing, new KeyDirection(0, true, false))
                 .step(Bytes.EMPTY, seen)
                 .proposal();
     }

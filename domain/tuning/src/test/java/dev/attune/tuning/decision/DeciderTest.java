@@ -9,6 +9,7 @@ import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
+import dev.attune.tuning.control.KeyDirection;
 import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
@@ -238,7 +239,8 @@ class DeciderTest {
                         goal,
                         new Model(0.00028, 4, 0.02, 1),
                         RANGE,
-                        new GoalController.Timing(30_000, 60_000, 300_000, 7_200_000)),
+                        new GoalController.Timing(30_000, 60_000, 300_000, 7_200_000),
+                        new KeyDirection(0, true, false)),
                 new GuardChain(RANGE, Limits.DEFAULT),
                 30_000,
                 onMissing);

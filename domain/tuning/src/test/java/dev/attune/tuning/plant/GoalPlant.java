@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
+import dev.attune.tuning.control.KeyDirection;
 import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ValueRange;
@@ -34,6 +35,7 @@ final class GoalPlant {
     private long ticks;
     private long changes;
     private Memory memory = Memory.start(CHANGES_PER_HOUR, 0);
+    private final double declared;
     private Setting current;
     private long now = 1_000_000;
 
@@ -50,11 +52,13 @@ final class GoalPlant {
                                 TICK_MILLIS,
                                 (model == null ? 1 : model.delayTicks() + 1) * TICK_MILLIS,
                                 300_000,
-                                7_200_000)),
+                                7_200_000),
+                        new KeyDirection(0, true, false)),
                 new GuardChain(range, limits),
                 TICK_MILLIS,
                 OnMissing.HOLD);
         current = Setting.of(start);
+        declared = start;
     }
 
     /** A tick with this measurement; the value in force after it. */
@@ -77,6 +81,7 @@ final class GoalPlant {
                         : new Evaluation(metric, "", List.of()));
         if (!Double.isNaN(proxy)) signals.put(GoalController.PROXY, new Evaluation(proxy, "", List.of()));
         if (!Double.isNaN(before)) signals.put(Tick.BEFORE, new Evaluation(before, "", List.of()));
+        signals.put(Tick.DECLARED, new Evaluation(declared, "", List.of()));
         Tick tick = new Tick(now, TICK_MILLIS, Mode.AUTO, current, Setting.of(""), 1, signals, facts);
         Decision decision = decider.decide(tick, memory);
         last = decision;

@@ -54,9 +54,6 @@ final class PoolFleet {
     /** Responses that succeeded within a second. */
     double good;
 
-    /** Responses that succeeded before the client's timeout. */
-    double completed;
-
     /** Whether a table is locked, so that no query finishes. */
     boolean locked;
 
@@ -104,7 +101,6 @@ final class PoolFleet {
                 succeeded[i] += served - errors;
                 failed[i] += errors + timedOut;
                 seconds[i] += latency * 1_000 / STEP_MILLIS;
-                completed += served - errors;
                 if (latency < 1) good += served - errors;
             }
         }

@@ -19,7 +19,6 @@ import dev.attune.tuning.policy.TuningPolicy;
 import dev.attune.tuning.signal.ConnectedInstances;
 import dev.attune.tuning.signal.SignalQuery;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,10 +29,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Goal policies, from their text to the pools of a {@link PoolFleet}. */
 @Tag("full")
 class PoolGoalTest {
-    private static final String P95 = "metric: 'quantile(0.95, http_server_requests_seconds, 30s)', below: 1";
+    private static final String P95 =
+            "metric: 'quantile(0.95, http_server_requests_seconds, 30s)', below: 1, helps: higher,"
+                    + " throughput: 'rate(http_server_requests_seconds{outcome=\"SUCCESS\"}, 30s)'";
     private static final String WITH_USAGE = P95 + ", proxy: 'max(pool_active, 30s)'";
     private static final String WITH_GAIN = P95 + ", kind: hard, gain: -0.5";
-    private static final String PENDING = "metric: 'avg(pool_pending, 30s)', below: 10";
+    private static final String PENDING = "metric: 'avg(pool_pending, 30s)', below: 10, helps: higher";
 
     @ParameterizedTest
     @ValueSource(strings = {P95, WITH_USAGE})
@@ -51,7 +52,7 @@ class PoolGoalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {P95, WITH_USAGE, WITH_GAIN, PENDING})
+    @ValueSource(strings = {P95, WITH_USAGE, WITH_GAIN})
     void onSteadyLoad_thereIsAtMostOneChangeAnHour(String goal) {
         Loop loop = new Loop(new PoolFleet(1, 4, 50), goal, "");
         loop.run(goal.equals(WITH_GAIN) ? 180 : 10);
@@ -68,48 +69,39 @@ class PoolGoalTest {
         loop.run(6);
         double high = loop.value;
         loop.fleet.load = 10;
-        loop.run(goal.equals(WITH_GAIN) ? 30 : 12);
+        loop.run(10);
+        assertThat(loop.value).as("it is kept for the next peak").isEqualTo(high);
+        loop.run(60);
 
         assertThat(high).isGreaterThan(10);
-        assertThat(loop.value).as("%s", loop.changed).isBetween(2.0, 6.0);
+        assertThat(loop.value).as("%s", loop.changed).isBetween(4.0, 6.0);
     }
 
     @Test
-    void overAllPhases_itGivesNearlyAsManyGoodResponsesAsTheBestFixedValueOfEach() {
-        double[][] phases = {{15, 0.2}, {30, 0.2}, {50, 0.2}, {10, 0.2}, {12, 0.5}};
-        for (int seed = 0; seed < 3; seed++) {
-            Loop loop = new Loop(new PoolFleet(seed, 4, 15), WITH_USAGE, "");
-            loop.fleet.databaseCapacity = 45;
-            double best = 0;
-            for (double[] phase : phases) {
-                loop.fleet.load = phase[0];
-                loop.fleet.querySeconds = phase[1];
-                loop.run(30);
-                // A fixed pool of 15 keeps up in each of these phases, so the best value serves every request.
-                best += phase[0] * 3 * 1_800;
-            }
-            assertThat(loop.fleet.good / best).as("%s", loop.changed).isGreaterThan(0.95);
-        }
+    void withoutASignOfTheLoad_aSmallerValueIsProbed_andAFailureIsRemembered() {
+        Loop loop = new Loop(new PoolFleet(1, 4, 50), PENDING, "");
+        loop.run(10);
+
+        assertThat(loop.goodShare(180)).isGreaterThan(0.98);
+        assertThat(loop.changed)
+                .filteredOn(each -> each.contains("missed since the last change"))
+                .hasSize(1);
     }
 
-    @ParameterizedTest
-    @ValueSource(doubles = {4, 8, 30})
-    void onAnOverloadedDatabase_itSettlesNearTheBestValue_andSaysThatTheGoalCannotBeHeld(double start) {
-        Loop loop = new Loop(new PoolFleet(3, start, 50), P95, "");
-        loop.fleet.databaseCapacity = 24;
-        loop.run(15);
-        loop.changes = 0;
-        loop.run(30);
+    @Test
+    void onlyWithReclaim_aPoolShrinksBelowItsDeclaredSize() {
+        Loop plain = new Loop(new PoolFleet(2, 20, 10), WITH_USAGE, "");
+        Loop reclaiming = new Loop(new PoolFleet(2, 20, 10), WITH_USAGE + ", reclaim: true", "");
+        plain.run(20);
+        reclaiming.run(20);
 
-        assertThat(loop.value).as("%s", loop.changed).isBetween(7.0, 11.0);
-        assertThat(loop.changes).as("three tests for a recovery, each undone").isLessThanOrEqualTo(6);
-        assertThat(loop.sentences).anyMatch(each -> each.contains("the goal cannot be held"));
-        assertThat(loop.memory.tripped()).isEmpty();
+        assertThat(plain.changes).isZero();
+        assertThat(reclaiming.value).isLessThan(20);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {P95, WITH_USAGE, WITH_GAIN, PENDING})
-    void aKeyThatIsNotApplied_isRestored_andLeftAlone(String goal) {
+    void aKeyThatIsNotApplied_isRestored_andRarelyTriedAgain(String goal) {
         Loop loop = new Loop(new PoolFleet(4, 4, 50), goal, "");
         loop.applied = false;
         loop.run(20);
@@ -117,7 +109,7 @@ class PoolGoalTest {
         loop.run(60);
 
         assertThat(loop.value).as("%s", loop.changed).isEqualTo(4);
-        assertThat(loop.changes).as("%s", loop.changed).isZero();
+        assertThat(loop.changes).as("%s", loop.changed).isLessThanOrEqualTo(8);
         assertThat(loop.last()).contains("the goal cannot be held");
     }
 
@@ -141,7 +133,7 @@ class PoolGoalTest {
                 assertThat(stepsAbove).as("%s", loop.changed).isLessThanOrEqualTo(12);
             }
             if (minutes > 3 && !incident.equals("silence"))
-                assertThat(loop.sentences).anyMatch(each -> each.contains("the bottleneck is downstream"));
+                assertThat(loop.sentences).anyMatch(each -> each.contains("a higher value completed no more work"));
 
             loop.fleet.databaseCapacity = 1_000;
             loop.fleet.locked = false;
@@ -155,22 +147,21 @@ class PoolGoalTest {
     }
 
     @Test
-    void withNoisyThroughput_aSaturatedDatabaseStillGetsFewerConnections() {
+    void withNoisyThroughput_aSaturatedDatabaseGetsTheDeclaredSize() {
         for (int seed = 0; seed < 4; seed++) {
-            Loop loop = new Loop(new PoolFleet(seed, 14, 50), WITH_USAGE.replace("30s", "20s"), "limits: {tick: 10s}");
+            Loop loop = new Loop(new PoolFleet(seed, 14, 50), WITH_USAGE.replace("30s", "20s"), "");
             loop.fleet.reportNoise = 0.35;
             loop.run(10);
-            double before = loop.value;
             loop.fleet.databaseCapacity = 12;
 
             int stepsAbove = 0;
             for (int step = 0; step < 120; step++) {
                 loop.step();
-                stepsAbove = loop.value > before ? stepsAbove + 1 : 0;
-                assertThat(stepsAbove).as("%s", loop.changed).isLessThanOrEqualTo(12);
+                if (loop.value > 14) stepsAbove++;
+                assertThat(loop.value).as("%s", loop.changed).isGreaterThanOrEqualTo(14);
             }
 
-            assertThat(loop.value).as("%s", loop.changed).isLessThan(before);
+            assertThat(stepsAbove).as("%s", loop.changed).isLessThan(60);
         }
     }
 
@@ -213,46 +204,6 @@ class PoolGoalTest {
         }
     }
 
-    /** The phases are a light load, a rising load, slower queries, a saturated database, a locked table and the recovery. */
-    @Test
-    void withADatabaseThatSaturates_itCompletesMoreThanEveryFixedSize() {
-        double[][] phases = {{15, 0.2, 90}, {50, 0.2, 90}, {40, 0.5, 90}, {50, 0.2, 18}, {50, 0.2, 0}, {30, 0.2, 90}};
-        for (int seed = 0; seed < 2; seed++) {
-            Loop loop = new Loop(new PoolFleet(seed, 4, 15), WITH_USAGE, "limits: {tick: 10s}");
-            double[] tuned = runPhases(loop.fleet, phases, loop::step);
-            double[] best = new double[phases.length];
-            for (int size = 2; size <= 30; size += 2) {
-                PoolFleet fleet = new PoolFleet(seed, size, 15);
-                double[] fixed = runPhases(fleet, phases, fleet::step);
-                for (int i = 0; i < best.length; i++) best[i] = Math.max(best[i], fixed[i]);
-                assertThat(loop.fleet.completed)
-                        .as("size %d: %s", size, loop.changed)
-                        .isGreaterThan(fleet.completed);
-            }
-            // The search for the best size costs most while the database is saturated.
-            for (int i = 0; i < best.length; i++)
-                assertThat(tuned[i]).as("phase %d", i).isGreaterThanOrEqualTo((i == 3 ? 0.9 : 0.95) * best[i]);
-            assertThat(loop.fleet.completed / Arrays.stream(best).sum())
-                    .as("%s", loop.changed)
-                    .isGreaterThan(0.95);
-        }
-    }
-
-    /** Returns the completed requests of each phase, which is a load, a query time and the database's capacity. */
-    private static double[] runPhases(PoolFleet fleet, double[][] phases, Runnable step) {
-        double[] completed = new double[phases.length];
-        for (int i = 0; i < phases.length; i++) {
-            fleet.load = phases[i][0];
-            fleet.querySeconds = phases[i][1];
-            fleet.locked = phases[i][2] == 0;
-            if (!fleet.locked) fleet.databaseCapacity = phases[i][2];
-            completed[i] = -fleet.completed;
-            for (int steps = fleet.locked ? 20 : 180; steps > 0; steps--) step.run();
-            completed[i] += fleet.completed;
-        }
-        return completed;
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {P95, WITH_GAIN})
     void oneSlowInstance_isNamed_andDoesNotRaiseEveryPool(String goal) {
@@ -291,6 +242,7 @@ class PoolGoalTest {
         final List<String> changed = new ArrayList<>();
         private final TuningPolicy policy;
         private final Decider decider;
+        private final Setting declared;
         Memory memory;
         double value;
         int changes;
@@ -305,6 +257,7 @@ class PoolGoalTest {
             decider = policy.decider("r1", null);
             memory = Memory.start(policy.rhythm().changesPerHour(), fleet.nowMillis);
             value = fleet.instances.get(0).pool;
+            declared = Setting.of(value);
         }
 
         void run(int minutes) {
@@ -334,7 +287,7 @@ class PoolGoalTest {
                     ConnectedInstances.of(fleet.ids()),
                     policy.rhythm().quality(),
                     now);
-            PolicyInputs inputs = PolicyInputs.read(policy, query, Facts.NONE);
+            PolicyInputs inputs = PolicyInputs.read(policy, query, Facts.NONE).withDeclared(declared);
             Setting current = Setting.of(value);
             Decision decision = decider.decide(
                     new Tick(

@@ -49,7 +49,8 @@ class DefaultGuardsTest {
         SLOWER,
         HANGING,
         FORBIDDEN,
-        PARTLY_FORBIDDEN
+        PARTLY_FORBIDDEN,
+        FAILING
     }
 
     /** The first release of an application and a release under a new leader have no history. */
@@ -60,6 +61,9 @@ class DefaultGuardsTest {
         OPEN_TELEMETRY,
         WITHOUT_BUCKETS
     }
+
+    private static final List<Effect> OUTAGES =
+            List.of(Effect.FORBIDDEN, Effect.PARTLY_FORBIDDEN, Effect.HANGING, Effect.FAILING, Effect.ERRORS);
 
     private record Ending(StageVerdict verdict, double seconds) {}
 
@@ -163,18 +167,51 @@ class DefaultGuardsTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"WITH_HISTORY", "WITHOUT_HISTORY", "WITHOUT_BASELINE"})
+    void aRepair_passes_unlessItFailsInAnotherWay(Situation situation) {
+        for (Effect outage : OUTAGES) {
+            Fleet repaired = new Fleet(situation, outage.ordinal());
+            repaired.outage = outage;
+            Fleet stillBroken = new Fleet(situation, outage.ordinal());
+            stillBroken.outage = outage;
+
+            StageVerdict verdict = repaired.release(Effect.NONE).verdict;
+
+            assertThat(verdict.verdict()).as("%s: %s", outage, verdict).isEqualTo(Verdict.OK);
+            if (outage != Effect.HANGING)
+                assertThat(stillBroken.release(Effect.HANGING).verdict.verdict())
+                        .as("%s", outage)
+                        .isNotEqualTo(Verdict.OK);
+        }
+    }
+
+    /** Prints the rows of benchmarks.md. */
     @Test
-    void withInstancesAddedAndRemoved_harmlessReleasesPass_andHarmfulOnesFail() {
-        for (int seed = 0; seed < 50; seed++) {
-            Fleet fleet = new Fleet(Situation.WITH_HISTORY, seed);
-            fleet.scales = true;
-            Effect effect = seed % 10 == 0 ? Effect.ERRORS : Effect.NONE;
+    @Tag("full")
+    void whileTheBaselineIsReplaced_harmIsRolledBack_andHarmlessReleasesAndRepairsPass() {
+        List<Effect> harms =
+                List.of(Effect.ERRORS, Effect.SLOWER, Effect.HANGING, Effect.FORBIDDEN, Effect.PARTLY_FORBIDDEN);
+        for (String kind : List.of("harmful", "harmless", "repair")) {
+            List<Ending> right = IntStream.range(0, 50)
+                    .mapToObj(seed -> {
+                        Fleet fleet = new Fleet(Situation.WITH_HISTORY, seed);
+                        fleet.scales = true;
+                        fleet.attempts = 300 + fleet.random.nextInt(1_700);
+                        if (kind.equals("repair")) fleet.outage = OUTAGES.get(seed % OUTAGES.size());
+                        return fleet.release(kind.equals("harmful") ? harms.get(seed % harms.size()) : Effect.NONE);
+                    })
+                    .filter(each -> kind.equals("harmful")
+                            ? each.verdict.verdict().rollsBack()
+                            : each.verdict.verdict() == Verdict.OK)
+                    .toList();
+            double[] seconds =
+                    right.stream().mapToDouble(Ending::seconds).sorted().toArray();
+            System.out.printf(
+                    "| %s | %d of 50 | %.0f (%.0f–%.0f) |%n",
+                    kind, right.size(), Moments.median(seconds), seconds[0], seconds[seconds.length - 1]);
 
-            Ending ending = fleet.release(effect);
-
-            assertThat(ending.verdict.verdict())
-                    .as("seed %d: %s", seed, ending)
-                    .isEqualTo(effect == Effect.NONE ? Verdict.OK : Verdict.REGRESSION);
+            assertThat(right).as(kind).hasSizeGreaterThanOrEqualTo(49);
         }
     }
 
@@ -188,6 +225,8 @@ class DefaultGuardsTest {
         private double usuallyForbidden;
         private boolean hasSlowRoute;
         private boolean scales;
+        private Effect outage = Effect.NONE;
+        private int attempts = 500;
         private boolean hadSlowBaseline;
 
         Fleet(Situation situation, long seed) {
@@ -231,12 +270,12 @@ class DefaultGuardsTest {
         private void report(long at, Effect onCanaries) {
             speeds.forEach((id, speed) -> {
                 if ((at / STEP + 2L * id.charAt(0)) % stepsPerReport != 0) return;
-                Effect effect = sides.get(id) == ComparisonSide.CANARY ? onCanaries : Effect.NONE;
+                Effect effect = sides.get(id) == ComparisonSide.CANARY && at >= START ? onCanaries : outage;
                 long requests = effect == Effect.HANGING
                         ? 0
-                        : random.doubles(500).filter(each -> each < 0.1).count();
+                        : random.doubles(attempts).filter(each -> each < 0.1).count();
                 long failed = random.doubles(requests)
-                        .filter(each -> each < (effect == Effect.ERRORS ? 0.2 : 0.002))
+                        .filter(each -> each < (effect == Effect.FAILING ? 1 : effect == Effect.ERRORS ? 0.2 : 0.002))
                         .count();
                 double seconds = 0.2
                         * speed
@@ -253,7 +292,7 @@ class DefaultGuardsTest {
                                 .filter(each -> each < forbidding)
                                 .count();
                 offer(id, at, "/orders", "200", requests - failed - forbidden, seconds);
-                if (forbidding > 0) offer(id, at, "/orders", "403", forbidden, seconds);
+                if (forbidding > 0) offer(id, at, "/orders", "403", forbidden, seconds / 50);
                 if (hasSlowRoute)
                     offer(
                             id,

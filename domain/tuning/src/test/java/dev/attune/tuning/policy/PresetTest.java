@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,6 +124,40 @@ class PresetTest {
         assertThat(loop.sentences.get(0)).containsPattern("the share of failed requests is 0[.]\\d+ [(]limit: 0.05");
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, 0.01", "40, 0.025", "3, 0.01"})
+    void randomErrorsBelowTheLimit_leaveTheFlagOn(int requests, double errorRate) {
+        Loop loop = new Loop("preset: flag-off, key: feature", "true");
+        Random random = new Random(requests);
+        loop.run(
+                1_500,
+                () -> Loop.IDS.forEach(id -> {
+                    long failed = random.doubles(requests)
+                            .filter(each -> each < errorRate)
+                            .count();
+                    loop.observe(
+                            "http_server_requests_seconds",
+                            id,
+                            Map.of("status", "200"),
+                            0.1,
+                            (double) requests - failed);
+                    loop.observe("http_server_requests_seconds", id, Map.of("status", "500"), 0.1, (double) failed);
+                }));
+
+        assertThat(loop.changes).isEmpty();
+    }
+
+    @Test
+    void aGoal_statesItsDirectionOnce_andItsRangeDefaultsToTheEnvelope() {
+        String goal = "key: k, envelope: [5, 200], goal: {metric: 'avg(lag, 30s)', below: 9";
+
+        assertThat(read(file(goal + "}")).warnings()).containsExactly(TuningPolicy.NO_DIRECTION);
+        assertThat(read(file(goal + ", helps: lower}")).warnings()).isEmpty();
+        assertThat(read(file(goal + "}, range: {relief: down}")).lacksDirection())
+                .isFalse();
+        assertThatThrownBy(() -> read(file(goal + ", helps: lower, gain: -1}"))).hasMessageContaining("contradicts");
+    }
+
     @Test
     void debugLogging_endsAfterItsDuration_evenIfTheErrorsGoOn() {
         Loop loop = new Loop("preset: debug-logging, key: level", "INFO");
@@ -187,6 +222,7 @@ class PresetTest {
         final List<String> changes = new ArrayList<>();
         final List<String> sentences = new ArrayList<>();
         Setting value;
+        private final Setting declared;
         private final SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
         private final TuningPolicy policy;
         private long now = Instant.parse("2026-03-28T12:00:00Z").toEpochMilli();
@@ -195,6 +231,7 @@ class PresetTest {
         Loop(String spec, String start) {
             policy = read(file(spec));
             value = Setting.of(start);
+            declared = value;
             memory = Memory.start(policy.rhythm().changesPerHour(), now);
             store.want(policy.selectors(), List.of());
         }
@@ -237,7 +274,9 @@ class PresetTest {
                                 value,
                                 value,
                                 1,
-                                PolicyInputs.read(policy, query, Facts.NONE).signals(),
+                                PolicyInputs.read(policy, query, Facts.NONE)
+                                        .withDeclared(declared)
+                                        .signals(),
                                 GuardFacts.none(now)),
                         memory);
                 memory = decision.after();

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads whether an alert fires. An alert that neither Alertmanager nor Prometheus knows is missing data, not a quiet alert. */
 record AlertReader(AlertService alerts, PrometheusClient prometheus) {
@@ -41,7 +43,7 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
 
     /** The route of an alert that has never arrived may be broken, so it is quiet only if Prometheus says so. */
     private CompletableFuture<Reading> readUnsent(SignalScope scope, String name) {
-        return countFiring(scope, name)
+        return countFiring(scope, name, excludeOtherApplications(scope))
                 .thenApply(response -> response.reading().value() > 0
                         ? new Reading(
                                 Double.NaN,
@@ -52,20 +54,28 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
                         : response.reading());
     }
 
+    /** One rule can serve many applications. Returns matchers that leave out the alerts whose labels name another one. */
+    private static String excludeOtherApplications(SignalScope scope) {
+        String own = scope.application().replace(".", "[.]");
+        return Stream.of("app", "application", "service")
+                .map(label -> "," + label + "=~\"|" + own + "\"")
+                .collect(Collectors.joining());
+    }
+
     /** Alertmanager never reports the end of a silenced alert, so Prometheus decides if it has the rule. */
     private CompletableFuture<Reading> confirmFiring(SignalScope scope, String name) {
         return prometheus
                 .listAlertRules(scope.environment())
                 .thenCompose(rules -> rules.names().contains(name)
-                        ? countFiring(scope, name)
+                        ? countFiring(scope, name, "")
                                 .thenApply(response -> response.reading().value() == 0 ? QUIET : FIRING)
                         : CompletableFuture.completedFuture(FIRING));
     }
 
-    private CompletableFuture<PrometheusResponse> countFiring(SignalScope scope, String name) {
+    private CompletableFuture<PrometheusResponse> countFiring(SignalScope scope, String name, String matchers) {
         String quoted = name.replace("\\", "\\\\").replace("\"", "\\\"");
-        ExternalQuery firing =
-                ExternalQuery.promQl("count(ALERTS{alertname=\"" + quoted + "\",alertstate=\"firing\"}) or vector(0)");
+        ExternalQuery firing = ExternalQuery.promQl(
+                "count(ALERTS{alertname=\"" + quoted + "\",alertstate=\"firing\"" + matchers + "}) or vector(0)");
         return prometheus.query(scope, firing, List.of());
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Signals for callers, who report for the applications that they may report for, and ask about those that they may read. Any
- * node serves any call, by asking the one that leads; answers are JSON. Callable from any thread; never blocks.
+ * node serves any call, by asking the one that leads; answers are JSON. Callable from any thread; a method that returns no future blocks.
  */
 public final class SignalService implements Intake {
     private final SignalNode node;

@@ -4,6 +4,7 @@ import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -154,6 +155,8 @@ final class PolicyCheck {
     }
 
     private void keys(FileSnapshot snapshot, TuningPolicy policy, PendingFiles pending, boolean acting) {
+        if (policy.lacksDirection() && store.compatibilityLevel().enables(Behavior.GOALS_STATE_DIRECTION))
+            throw invalid(policy, TuningPolicy.NO_DIRECTION);
         Coordinate file = snapshot.file();
         Coordinate target = new Coordinate(
                 file.environment(),

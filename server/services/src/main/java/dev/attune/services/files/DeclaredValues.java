@@ -9,6 +9,7 @@ import dev.attune.config.release.TxnAttachments;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; blocks.
  */
 public final class DeclaredValues {
+    private static final String PREFIX = "tuned/declared/";
     private static final int EARLIER_MAX = 16;
 
     private final KeyspaceClient store;
@@ -109,6 +111,25 @@ public final class DeclaredValues {
                         ? new Entry(last.declared, outcomes, last.earlier)
                         : new Entry(from, outcomes, List.of()));
         return Operation.Put.of(storeKey(file), Records.write(new Stored(entries)));
+    }
+
+    /** Returns the declared value of a key that has the value {@code current}: that value, unless a policy has set it. */
+    public static String findDeclared(KeyspaceClient reads, Coordinate file, String key, String current) {
+        Entry entry = read(reads, file, ReadLevel.STALE).get(key);
+        return entry != null && entry.tuned.contains(current) ? entry.declared : current;
+    }
+
+    /** Returns the files of an application in which a policy has ever changed a key. */
+    public static List<Coordinate> listFiles(KeyspaceClient reads, String environment, String application) {
+        return reads
+                .range(KeyRange.prefix(SystemKeys.of(PREFIX + environment + "/" + application + "/")), ReadLevel.STALE)
+                .stream()
+                .map(each -> each.key()
+                        .toUtf8()
+                        .substring(SystemKeys.of(PREFIX).size())
+                        .split("/", 4))
+                .map(parts -> new Coordinate(parts[0], parts[1], parts[2], parts[3]))
+                .toList();
     }
 
     /** Returns whether a content declares the tuned value of a key, which {@link #recordDeployment} has not recorded yet. */
@@ -221,7 +242,7 @@ public final class DeclaredValues {
     }
 
     private static Bytes storeKey(Coordinate file) {
-        return SystemKeys.of("tuned/declared/" + file);
+        return SystemKeys.of(PREFIX + file);
     }
 
     private static Map<String, Entry> decode(KeyValue stored) {

@@ -120,7 +120,7 @@ final class MonitoringIT {
                 """
                     kind: TuningPolicy
                     metadata: {name: pool, app: orders}
-                    spec: {key: pool.size, envelope: [2, 30], goal: {metric: 'avg(waiting, 30s)', below: 1}}
+                    spec: {key: pool.size, envelope: [2, 30], goal: {metric: 'avg(waiting, 30s)', below: 1, helps: higher}}
                     """);
     }
 

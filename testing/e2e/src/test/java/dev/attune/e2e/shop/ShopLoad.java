@@ -16,7 +16,7 @@ final class ShopLoad implements AutoCloseable {
     private final List<Integer> ports;
     private final Thread sender;
     private volatile Demand demand = new Demand("idle", 2, 0.05);
-    private volatile boolean recommenderDown;
+    private volatile int brokenInstances;
 
     /**
      * One kind of load.
@@ -40,7 +40,12 @@ final class ShopLoad implements AutoCloseable {
 
     /** Makes the requests of the first instance fail while it has recommendations enabled. */
     void breakRecommender(boolean down) {
-        recommenderDown = down;
+        brokenInstances = down ? 1 : 0;
+    }
+
+    /** Makes the requests of every instance fail while it has recommendations enabled. */
+    void breakRecommenderEverywhere() {
+        brokenInstances = ports.size();
     }
 
     /** Returns whether the latest response of every instance shows a setting, such as {@code debug=true}. */
@@ -62,7 +67,7 @@ final class ShopLoad implements AutoCloseable {
 
     private void send(int instance, double seconds) {
         int port = ports.get(instance);
-        String path = "/order?seconds=" + seconds + "&recommenderDown=" + (recommenderDown && instance == 0);
+        String path = "/order?seconds=" + seconds + "&recommenderDown=" + (instance < brokenInstances);
         RestClient.ofPort(port)
                 .withTimeout(TIMEOUT)
                 .sendAsync("GET", path, "")

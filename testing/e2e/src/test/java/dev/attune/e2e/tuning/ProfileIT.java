@@ -65,7 +65,7 @@ final class ProfileIT {
                   mode: recommend
                   key: queue.size
                   envelope: [256, 556]
-                  goal: {metric: 'max(heap, 1s)', below: 0.8, kind: hard, gain: auto}
+                  goal: {metric: 'max(heap, 1s)', below: 0.8, kind: hard, gain: auto, helps: lower}
                   limits: {tick: 1s}
                 """);
     }

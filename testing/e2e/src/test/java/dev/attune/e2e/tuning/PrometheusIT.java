@@ -108,7 +108,13 @@ final class PrometheusIT {
                 .equals("0"));
         // This window still contains the errors of the release that was rolled back.
         String recentErrors = "errors=promql:max(max_over_time(error_share[5s]));limit=0.1";
-        ProcessResult harmless = release(cluster, directory, "harmless", recentErrors, "--guard=lag=alert:ReplicaLag");
+        ProcessResult harmless = release(
+                cluster,
+                directory,
+                "harmless",
+                recentErrors,
+                "--guard=lag=alert:ReplicaLag",
+                "--guard=shared=alert:Shared");
         assertThat(harmless.code()).as(harmless.text()).isZero();
         checkUnevaluatedGuards(cluster, directory);
         checkPolicies(cluster, terminal, directory);
@@ -235,7 +241,7 @@ final class PrometheusIT {
                         .formatted(cluster.endpoints().get(0), cluster.token()));
         Files.writeString(
                 directory.resolve("rules.yml"),
-                "groups: [{name: g, rules: [{alert: ReplicaLag, expr: 'replica_lag > 30'}, {alert: Unrouted, expr: 'vector(1)'}, {alert: Silenced, expr: 'vector(1) > 2'}]}]");
+                "groups: [{name: g, rules: [{alert: ReplicaLag, expr: 'replica_lag > 30'}, {alert: Unrouted, expr: 'vector(1)'}, {alert: Shared, expr: 'vector(1)', labels: {app: billing}}, {alert: Silenced, expr: 'vector(1) > 2'}]}]");
         Files.writeString(
                 directory.resolve("prometheus.yml"),
                 """

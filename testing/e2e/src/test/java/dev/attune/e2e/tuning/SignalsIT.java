@@ -176,6 +176,15 @@ final class SignalsIT {
     }
 
     @Test
+    void aSetting_leavesTheOthers_unlessTheyAreCleared() throws Exception {
+        ok("metrics", "settings", "prod/other", "--keep", "queue_size");
+
+        assertThat(ok("metrics", "settings", "prod/other", "--requests", "api_seconds,code"))
+                .contains("queue_size", "api_seconds");
+        assertThat(ok("metrics", "settings", "prod/other", "--clear")).contains("no settings");
+    }
+
+    @Test
     void aMistake_isToldWithTheWayOut() throws Exception {
         ProcessResult address = attune.run("", "signals", "list", "exporting");
         assertThat(address.code()).isEqualTo(2);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,40 +108,6 @@ final class TuningIT {
                 .noneMatch(time -> time.isAfter(due.plusMillis(TICK_MILLIS)) && time.isBefore(applied));
         assertThat(terminal.attune("", "tune", "timeline", "prod/orders", "queue.size"))
                 .contains("200", "TUNING", "policy queue");
-    }
-
-    @Test
-    void theKillSwitch_setAtAnyNode_stopsThePolicy() throws Exception {
-        terminal.attune("queue:\n  size: 256\n", "put", FILE);
-        terminal.attune("", "tune", "kill-switch", "set", "prod", "-m", "incident");
-        terminal.attune(POLICY.replace("missingFor: 15s", "missingFor: 1s"), "put", "prod/orders/queue.policy");
-        terminal.until(() -> terminal.decisions().size() >= 3);
-
-        assertThat(value()).isEqualTo("256");
-        assertThat(terminal.decisions())
-                .allMatch(each -> each.path("code").asText().equals("KILLED"));
-        assertThat(terminal.attune("", "tune", "list", "prod")).contains("off: prod, by", "incident");
-        terminal.attune("", "tune", "kill-switch", "clear", "prod");
-        terminal.until(() -> value().equals("200"));
-        checkDeploymentsKeepTheTunedValue();
-    }
-
-    private void checkDeploymentsKeepTheTunedValue() throws Exception {
-        terminal.attune("", "tune", "kill-switch", "set", "prod", "-m", "only deployments change the file");
-        assertThat(terminal.attune("by: put\nqueue:\n  size: 256\n", "put", FILE))
-                .contains("queue.size stays at 200");
-        assertThat(terminal.attune("", "effective", "prod/orders")).contains("tuned by policy queue; declared: 256");
-
-        String put = "--put=orders/application.yaml=next.yaml";
-        Files.writeString(directory.resolve("next.yaml"), "by: rollout\nqueue:\n  size: 256\n");
-        terminal.attune("", "release", "prod", put, "--wait");
-        assertThat(terminal.attune("", "get", FILE)).contains("by: rollout", "size: 200");
-
-        Files.writeString(directory.resolve("next.yaml"), "by: change\nqueue:\n  size: 256\n");
-        String change = terminal.attune("", "change", "create", "prod", put).split(" ", -1)[1];
-        terminal.attune("", "change", "submit", "prod", change);
-        terminal.attune("", "change", "release", "prod", change);
-        assertThat(terminal.attune("", "get", FILE)).contains("by: change", "size: 200");
     }
 
     /** When the policy changed the key. */

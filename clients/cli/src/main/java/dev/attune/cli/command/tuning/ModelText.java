@@ -8,7 +8,11 @@ final class ModelText {
 
     /** Returns lines in the layout of {@code attune tune explain}: the curve, then each observation. */
     static String describe(DecisionExplanation.Model model) {
-        StringBuilder text = new StringBuilder("  model     1 % more of the key changes the metric by ")
+        StringBuilder text = new StringBuilder("  model     1 % more of the key ")
+                .append(
+                        model.observations().size() < 2
+                                ? "is assumed to change the metric by "
+                                : "went with a change of the metric by ")
                 .append(MetricChart.format(model.elasticity()))
                 .append(" %\n");
         for (DecisionExplanation.Point each : model.observations()) {

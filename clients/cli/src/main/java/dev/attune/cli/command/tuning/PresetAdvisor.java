@@ -32,21 +32,18 @@ final class PresetAdvisor {
                 "tomcat",
                 "max",
                 new Target("threads", "web-threads", "server.tomcat.threads.max", ""),
-                readKey("server.tomcat.threads.min-spare", 10),
                 Integer.MAX_VALUE);
         inspectThreads(
                 "Jetty",
                 "jetty",
                 "max",
                 new Target("threads", "web-threads", "server.jetty.threads.max", "server: jetty"),
-                readKey("server.jetty.threads.min", 8),
                 Integer.MAX_VALUE);
         inspectThreads(
                 "The task executor",
                 "executor",
                 "core",
                 new Target("executor", "executor", "spring.task.execution.pool.core-size", ""),
-                1,
                 readKey("spring.task.execution.pool.max-size", Integer.MAX_VALUE));
         inspectCache();
     }
@@ -92,16 +89,14 @@ final class PresetAdvisor {
                 + MetricChart.format(metrics.applyAsDouble("max(hikaricp_connections_active" + WINDOW))
                 + " in use. A query waits " + MetricChart.format(wait * 1_000) + " ms for a connection.");
         int current = (int) Math.round(size);
-        int low = Math.max(readKey("spring.datasource.hikari.minimum-idle", 1), Math.min(current, 4));
         suggestions.add(new Suggestion(
                 new Target("pool", "connection-pool", "spring.datasource.hikari.maximum-pool-size", ""),
                 current,
-                Math.min(low, current),
+                current,
                 Math.max(CONNECTIONS_HIGH_MIN, current * GROWTH)));
     }
 
-    private void inspectThreads(
-            String component, String adapter, String sizeGauge, Target target, int least, int most) {
+    private void inspectThreads(String component, String adapter, String sizeGauge, Target target, int most) {
         String prefix = "adapter_" + adapter + "_";
         double size = metrics.applyAsDouble("last(" + prefix + sizeGauge + ")");
         double active = metrics.applyAsDouble("max(" + prefix + "active" + WINDOW);
@@ -116,11 +111,7 @@ final class PresetAdvisor {
             observations.add(seen + " Raise its maximum size before a policy can add threads.");
         } else {
             observations.add(seen);
-            suggestions.add(new Suggestion(
-                    target,
-                    current,
-                    Math.min(current, Math.max(least, current / 2)),
-                    Math.min(most, current * GROWTH)));
+            suggestions.add(new Suggestion(target, current, current, Math.min(most, current * GROWTH)));
         }
     }
 

@@ -331,7 +331,7 @@ public final class SignalCommands {
     @Command(
             description = {
                 "Configure scrape targets and metric history. Attune records the history of the metrics that you select, even when nobody queries them.",
-                "Without options, the command prints the settings. With options, the command replaces all existing settings. For example, if you pass only --keep, the scrape targets are removed."
+                "Without options, the command prints the settings. An option replaces its own setting, and leaves the others as they are."
             })
     static final class Settings extends BaseCommand {
         @Mixin
@@ -362,17 +362,14 @@ public final class SignalCommands {
                         "The histogram that the default guards read, with its labels for the HTTP status and the route.")
         @Nullable String requests;
 
-        @Option(names = "--clear", description = "Remove all settings.")
+        @Option(names = "--clear", description = "Remove all settings that no other option gives.")
         boolean clear;
 
         @Override
         public Integer call() {
             ApiRequest request = keep.isEmpty() && targets.isEmpty() && label == null && requests == null && !clear
                     ? ApiRequest.get(which.path().resolve("settings"))
-                    : ApiRequest.json(
-                            "PUT",
-                            which.path().resolve("settings"),
-                            new SignalSettingsRequest(keep, targets, orEmpty(label), requests));
+                    : ApiRequest.json("PUT", which.path().resolve("settings"), mergeOptions());
             context.answer(context.client().call(request, SignalSettingsResponse.class), answer -> {
                 StringBuilder text = new StringBuilder();
                 answer.keep()
@@ -391,6 +388,18 @@ public final class SignalCommands {
                         : text.toString();
             });
             return 0;
+        }
+
+        private SignalSettingsRequest mergeOptions() {
+            if (clear) return new SignalSettingsRequest(keep, targets, orEmpty(label), requests);
+            SignalSettingsResponse stored = context.client()
+                    .call(ApiRequest.get(which.path().resolve("settings")), SignalSettingsResponse.class)
+                    .body();
+            return new SignalSettingsRequest(
+                    keep.isEmpty() ? stored.keep() : keep,
+                    targets.isEmpty() ? stored.targets() : targets,
+                    label == null ? stored.label() : label,
+                    requests == null ? stored.requests() : requests);
         }
     }
 }

@@ -42,7 +42,7 @@ public final class TuneCommands {
                         "",
                         "Presets: connection-pool, web-threads, executor, cache-size, flag-off, debug-logging, schedule.",
                         "Your own policies: a goal holds a metric (goal), and a threshold reacts to a condition (steps).",
-                        "The guide is docs/use/tuning-guide.md, and every field is in docs/reference/policies.md.");
+                        "The guide is docs/use/tuning.md, and every field is in docs/reference/policies.md.");
         tune.addSubcommand("suggest", new TuneSuggestCommand());
         tune.addSubcommand("status", new TuneStatusCommand());
         tune.addSubcommand("list", new ListAll());

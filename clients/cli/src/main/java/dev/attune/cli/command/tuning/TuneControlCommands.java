@@ -137,7 +137,7 @@ final class TuneControlCommands {
         }
     }
 
-    @Command(description = "Pause a policy.")
+    @Command(description = "Pause a policy. Its key keeps its value.")
     static final class Pause extends BaseCommand {
         @CommandLine.Mixin
         TuneCommands.Which which = new TuneCommands.Which();
@@ -214,7 +214,9 @@ final class TuneControlCommands {
         }
     }
 
-    @Command(description = "Switch automatic tuning off.")
+    @Command(
+            description =
+                    "Switch automatic tuning off. From compatibility level 3, tuned keys return to their declared values, but flags stay off.")
     static final class SetSwitch extends BaseCommand {
         @CommandLine.Mixin
         Place place = new Place();

@@ -158,7 +158,7 @@ final class TuneReportCommands {
 
     @Command(
             description = {
-                "Measure how a config key's value affects the metric of a tuning policy. Policies with 'gain: auto' use the result.",
+                "Deprecated: a goal learns this while it runs. Measure how a config key's value affects the metric of a tuning policy. Policies with 'gain: auto' use the result.",
                 "By default, Attune estimates the effect from the values that the key has had in the past. With --cohort, Attune first runs an experiment: it varies the key's value on a few instances, and then restores the original value."
             })
     static final class Profile extends BaseCommand {

@@ -122,13 +122,14 @@ public final class KeyTimelineService {
         for (AppPolicies app : apps)
             for (LoadedPolicy each : app.tuning()) {
                 if (!each.target().equals(file) || !each.spec().keys().contains(key)) continue;
-                List<PolicyQueryService.Shown> shown = views.decisions(each.id(), 0, limit, false);
-                shown.forEach(one -> add(lines, each.id(), one, sentences));
+                PolicyQueryService.fold(views.decisions(each.id(), 0, limit, false))
+                        .forEach(one -> add(lines, each.id(), one, sentences));
             }
     }
 
     private static void add(
-            List<Line> lines, PolicyId id, PolicyQueryService.Shown shown, TimelineSentences sentences) {
+            List<Line> lines, PolicyId id, PolicyQueryService.Folded folded, TimelineSentences sentences) {
+        PolicyQueryService.Shown shown = folded.newest();
         DecisionEntry.Said said = shown.entry().said();
         // What was released stands among the releases.
         if (shown.entry().made().release() == 0)

@@ -178,6 +178,11 @@ final class DecisionWriter {
         changes.apply(change, urgent, next, (transaction, effect) -> {
             log.add(transaction, entry.with(effect));
             noteCheckedMove(transaction, decision);
+            if (at.policy()
+                    .spec()
+                    .offValue()
+                    .filter(decision.guards().to()::sameAs)
+                    .isPresent()) changes.alert(transaction, TuningAlert.Kind.FLAG_OFF, said.sentence());
             // A relief of a hard goal in danger costs no budget, as in the chain of guards.
             if (!urgent) log.spend(transaction, entry.atMillis());
             changes.audit(transaction, "tune.apply", said.key(), said.sentence());
@@ -190,9 +195,9 @@ final class DecisionWriter {
         PolicyState.Verifying watched = at.state().verifying();
         String result = Explanation.describeCheckedMove(decision);
         if (result.isEmpty() || watched == null || !watched.unguarded()) return;
-        boolean undone = decision.applies()
-                && decision.guards().to().number()
-                        == decision.proposal().evidence().getOrDefault(GoalStep.CHECKED_FROM, Double.NaN);
+        double current = decision.tick().current().number();
+        double from = decision.proposal().evidence().getOrDefault(GoalStep.CHECKED_FROM, Double.NaN);
+        boolean undone = decision.applies() && (decision.guards().to().number() - current) * (from - current) > 0;
         List<Long> last = watched.decisions()
                 .subList(watched.decisions().size() - 1, watched.decisions().size());
         changes.note(transaction, last, undone ? OutcomeEntry.What.REVERTED : OutcomeEntry.What.KEPT, result, 0);

@@ -8,12 +8,14 @@ import dev.attune.autopilot.tuning.state.ManualOverride;
 import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
+import dev.attune.services.files.DeclaredValues;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Memory;
 import dev.attune.tuning.decision.Tick;
 import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.policy.FastReadings;
+import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.PolicyInputs;
 import dev.attune.tuning.policy.TuningPolicy;
 import dev.attune.tuning.signal.SignalQuery;
@@ -26,14 +28,24 @@ import java.util.Optional;
  * due. Does one of these at most; each is one transaction, and what it rests on is compared in it.
  */
 final class PolicyIteration {
+    /** A window ends up to two steps in the past, and an instance needs another to report a rollback. */
+    private static final int LAG_STEPS = 3;
+
     private final TuningServices services;
     private final LeaderTerm leadership;
     private final PolicyContext at;
     private final LoadedPolicy policy;
     private final long now;
     private final GuardInputs around;
+    private final RecentCanaries canaries;
 
-    PolicyIteration(TuningServices services, LeaderTerm leadership, AppPolicies app, LoadedPolicy policy) {
+    PolicyIteration(
+            TuningServices services,
+            LeaderTerm leadership,
+            AppPolicies app,
+            LoadedPolicy policy,
+            RecentCanaries canaries) {
+        this.canaries = canaries;
         this.services = services;
         this.leadership = leadership;
         this.policy = policy;
@@ -76,7 +88,11 @@ final class PolicyIteration {
                 return;
             }
         }
-        Tick tick = tick(file, current.get(), seen.inputs);
+        PolicyInputs inputs = seen.inputs;
+        if (policy.spec().method() instanceof Method.ByGoal)
+            inputs = inputs.withDeclared(Setting.of(DeclaredValues.findDeclared(
+                    services.reads(), file.file(), policy.key(), current.get().text())));
+        Tick tick = tick(file, current.get(), inputs);
         writer.decide(
                 new DecisionWriter.DueTick(decider, model, file, tick, handPin(file, current.get())),
                 decision -> around.owner(policy.key(), decision.guards().to().text()));
@@ -93,12 +109,21 @@ final class PolicyIteration {
         String listening = around.listening();
         return services.signals().ask(policy.id().environment(), policy.id().application(), (store, fleet) -> {
             SignalQuery query = new SignalQuery(store, fleet, spec.rhythm().quality(), now);
-            PolicyInputs inputs = PolicyInputs.read(spec, query, facts);
+            PolicyInputs inputs = PolicyInputs.read(spec, withoutCanaries(query), facts);
             if (!listening.isEmpty()) inputs = inputs.withheld(listening);
             List<GuardVerdict> verdicts =
                     watched == null ? List.of() : new FastReadings(query, facts, changedAt).judge(spec.guards());
             return new Seen(inputs, verdicts);
         });
+    }
+
+    /** The failures of a canary are the matter of its rollout. They say nothing against a feature that works elsewhere. */
+    private SignalQuery withoutCanaries(SignalQuery query) {
+        TuningPolicy spec = policy.spec();
+        if (spec.offValue().isEmpty()) return query;
+        long since = now - spec.warmUpMillis() - spec.rhythm().steps().times(LAG_STEPS);
+        SignalQuery others = query.without(canaries.listSince(at.view(), since));
+        return others.instanceIds().isEmpty() ? query : others;
     }
 
     private Tick tick(TargetFile target, Setting current, PolicyInputs inputs) {

@@ -6,7 +6,7 @@ import dev.attune.tuning.signal.SignalStore;
 import java.util.List;
 
 /**
- * What was measured, as policies ask for it. Called on the leader, from any thread; never blocks. A failure of an answer
+ * What was measured, as policies ask for it. Called on the leader, from any thread; a query blocks until it has its result. A failure of an answer
  * leaves the tick out, and the next one asks again.
  */
 public interface PolicySignals {

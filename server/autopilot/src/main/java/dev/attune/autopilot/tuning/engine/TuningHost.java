@@ -41,6 +41,7 @@ public final class TuningHost {
 
     private final TuningServices services;
     private final TermFence fence;
+    private final RecentCanaries canaries = new RecentCanaries();
     private final Map<PolicyId, Long> retryMillis = new ConcurrentHashMap<>();
     private final Supplier<LogStatus> status;
     private volatile Set<Coordinate> loggedAsSkipped = Set.of();
@@ -71,6 +72,7 @@ public final class TuningHost {
             if (!loggedAsSkipped.contains(file))
                 LOG.warn("event=policy-file-skipped reason=\"{}\"", PolicySizeLimit.describeSkipped(file));
         loggedAsSkipped = skipped;
+        canaries.expire(services.clock().millis());
         retryMillis.values().removeIf(due -> due <= services.clock().millis());
         Map<PolicyId, PolicyState> running = new TreeMap<>();
 
@@ -91,13 +93,22 @@ public final class TuningHost {
     private void application(LeaderTerm leadership, AppPolicies app) {
         want(app);
         orphans(leadership, app);
+        canaries.note(app.view(), services.clock().millis());
+        DeclaredValueRestorer restorer = new DeclaredValueRestorer(services, leadership, app);
+        for (PolicyId each : restorer.listStopped())
+            try {
+                // The snapshot is outdated after a release, so the other policies wait for the next iteration.
+                if (restorer.restore(each)) return;
+            } catch (RuntimeException failure) {
+                told(each.toString(), failure);
+            }
         for (LoadedPolicy each : app.tuning())
             if (!retryMillis.containsKey(each.id()))
                 try {
                     if (each.climbs()) {
                         new ClimbIteration(services, leadership, app, each).run();
                     } else {
-                        new PolicyIteration(services, leadership, app, each).run();
+                        new PolicyIteration(services, leadership, app, each, canaries).run();
                     }
                 } catch (RuntimeException failure) {
                     if (QueryTimeout.needsBackoff(failure))

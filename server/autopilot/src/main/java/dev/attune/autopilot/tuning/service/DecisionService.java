@@ -27,7 +27,7 @@ import java.util.List;
 
 /**
  * What callers do with what policies decide, in their name. Any node serves any call: each is a transaction that compares what the policy
- * remembers, so it and the leader's ticks never overwrite one another. Never blocks. Fails with {@code CONFLICT} when the
+ * remembers, so it and the leader's ticks never overwrite one another. The methods block. Fails with {@code CONFLICT} when the
  * policy went on meanwhile: repeat.
  */
 public final class DecisionService {

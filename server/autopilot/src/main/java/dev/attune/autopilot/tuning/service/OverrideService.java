@@ -28,7 +28,7 @@ import java.util.TreeMap;
 
 /**
  * What keeps automation off, set by callers in their name: pauses of policies, pins of keys, kill switches. What is set for 0
- * seconds holds until it is taken away. Any node serves any call; never blocks.
+ * seconds holds until it is taken away. Any node serves any call; the methods block.
  */
 public final class OverrideService {
     private static final long SECONDS_MAX = 366L * 86_400;

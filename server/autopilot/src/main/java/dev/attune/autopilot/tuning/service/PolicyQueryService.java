@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Policies and what they decided, for callers: a policy whose file, or whose key's file, they may not read looks as if it
- * were not there. Any node serves any call; never blocks.
+ * were not there. Any node serves any call; the methods block.
  */
 public final class PolicyQueryService {
     /** Most decisions that are looked at for one answer. */

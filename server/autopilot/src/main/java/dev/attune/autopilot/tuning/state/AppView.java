@@ -69,6 +69,23 @@ public record AppView(
         return lock == null ? 0 : lock.rollout();
     }
 
+    /** Returns the instances that have the release of a rollout which has not reached all instances yet. */
+    public List<String> listCanaries() {
+        List<String> canaries = new ArrayList<>();
+        pointers.forEach((name, pointer) -> {
+            RolloutLock lock = pointer.hold();
+            if (lock == null || lock.release() == pointer.stable()) return;
+            String[] parts = name.split("/", 4);
+            Coordinate file = new Coordinate(environment, application, parts[2], parts[3]);
+            for (InstanceRecord each : instances) {
+                InstanceRecord.State state = each.states().get(file.file());
+                if (follows(each, file) && state != null && state.release() == lock.release())
+                    canaries.add(each.spec().id());
+            }
+        });
+        return canaries;
+    }
+
     /** Returns which rollout other than {@code own} locks a file; empty if none does. */
     public String describeLock(Coordinate file, long own) {
         long rollout = lockedBy(file);

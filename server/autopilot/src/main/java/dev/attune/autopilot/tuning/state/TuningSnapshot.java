@@ -96,6 +96,11 @@ public final class TuningSnapshot {
                 .orElse("");
     }
 
+    /** Returns whether a kill switch covers the policy. */
+    public boolean isSwitchedOff(PolicyId policy, long nowMillis) {
+        return switches(policy).stream().anyMatch(key -> hold(key, nowMillis).isPresent());
+    }
+
     /** The keys that may switch the policy off. */
     private static List<Bytes> switches(PolicyId policy) {
         return List.of(

@@ -1,7 +1,9 @@
 package dev.attune.autopilot.tuning.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.autopilot.tuning.api.KeyTimelineService;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.KeyChange;
@@ -16,12 +18,14 @@ import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.TuningBudgets;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.record.Phase;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.ListLimit;
@@ -36,6 +40,7 @@ import dev.attune.tuning.decision.RecordedDecision;
 import dev.attune.tuning.policy.Policy;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -197,6 +202,18 @@ class TuningHostTest {
         bed.holds.switchOn(TuningFixture.by("ben"), "prod", "");
         bed.steps(host, 1);
         assertThat(bed.value()).isEqualTo("128");
+    }
+
+    @Test
+    void theTimeline_foldsRepeatedRefusals() {
+        policy(TuningFixture.POLICY);
+        bed.holds.switchOff(TuningFixture.ANA, "prod", "", 0, "");
+        bed.steps(host, 40);
+
+        assertThat(new KeyTimelineService(bed.reads, bed.views)
+                        .of(TuningFixture.ANA, TuningFixture.FILE, "queue.size", 30)
+                        .entries())
+                .hasSize(2);
     }
 
     @Test
@@ -484,6 +501,76 @@ class TuningHostTest {
                         WriteOptions.because("it is repaired"));
         bed.steps(host, 2);
         assertThat(bed.value()).isEqualTo("false");
+    }
+
+    @Test
+    void failuresOfACanary_leaveTheFlagOn_andThoseOfOthersTurnItOffWithAnAlert() {
+        bed.put(TuningFixture.FILE, "other: 1\nqueue:\n  size: true\n");
+        policy(FLAG_POLICY.replace("avg(heap", "max(load"));
+        List<String> fleet = List.of("i0", "i1", "i2");
+        bed.settle(fleet);
+        bed.fleet(fleet, () -> bed.settle(fleet));
+        long rollout = startRollout(TuningFixture.FILE, "other", "2");
+        bed.steps(host, 2);
+        List<String> canaries = fleet.stream()
+                .filter(id -> bed.pointer().releaseFor(InstanceSpec.of(id, "prod", "orders"))
+                        != bed.pointer().stable())
+                .toList();
+        assertThat(canaries).isNotEmpty().hasSizeLessThan(3);
+        bed.signals.level("load", id -> canaries.contains(id) ? 2 : 0.5);
+        bed.steps(host, 6);
+        bed.services.rollouts().command("prod", rollout, new RolloutControl(RolloutControl.Kind.ABORT, "ana", ""));
+        bed.signals.level("load", id -> 0.5);
+        bed.steps(host, 10);
+        assertThat(bed.value()).isEqualTo("true");
+
+        bed.signals.level("load", id -> 2);
+        bed.steps(host, 6);
+        bed.holds.switchOff(TuningFixture.ANA, "prod", "", 0, "");
+        bed.steps(host, 2);
+
+        assertThat(bed.value()).as("also after a kill switch").isEqualTo("false");
+        assertThat(bed.reads.one(SystemKeys.of("notify/alert/prod/orders/queue/flag-off"), ReadLevel.LINEARIZABLE))
+                .isPresent();
+    }
+
+    @ParameterizedTest
+    @DisplayName("tune-returns: a policy that no longer acts returns the declared value, unless it is paused or pinned")
+    @CsvSource({"kill,3,256", "off,3,256", "recommend,3,256", "delete,3,256", "pause,3,128", "pin,3,128", "kill,2,128"})
+    void aPolicyThatNoLongerActs_returnsTheDeclaredValue(String stop, int level, String expected) {
+        bed.keyspace.setCompatibilityLevel(level);
+        policy(TuningFixture.POLICY);
+        bed.signals.level("heap", 0.9);
+        bed.steps(host, 6);
+        assertThat(bed.value()).isEqualTo("128");
+
+        if (stop.equals("pin"))
+            bed.holds.pin(TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.empty(), 0, "");
+        switch (stop) {
+            case "kill", "pin" -> bed.holds.switchOff(TuningFixture.ANA, "prod", "", 0, "");
+            case "pause" -> bed.holds.pause(TuningFixture.ANA, TuningFixture.QUEUE, 0, "");
+            case "delete" ->
+                policy(
+                        "kind: RolloutPolicy\nmetadata: {name: r, app: orders}\nspec: {match: {keys: [x]}, stages: [100%]}");
+            default -> policy(TuningFixture.POLICY.replace("auto", stop));
+        }
+        bed.steps(host, 4);
+
+        assertThat(bed.value()).isEqualTo(expected);
+        assertThat(bed.read().release().number()).isEqualTo(expected.equals("256") ? 3 : 2);
+        assertThat(bed.newest(TuningFixture.QUEUE).said().sentence()).doesNotContain("set by hand");
+    }
+
+    @Test
+    void aGoalWithoutADirection_isRefused_fromLevelThree() {
+        String text = TuningFixture.POLICY.replace(", gain: 0.0005", "").replace(", relief: down", "");
+        assertThatThrownBy(() -> policy(text)).hasMessageContaining("add helps: higher or helps: lower");
+
+        bed.keyspace.setCompatibilityLevel(2);
+        policy(text);
+        bed.steps(host, 3);
+
+        assertThat(bed.decisions(TuningFixture.QUEUE)).isNotEmpty();
     }
 
     @Test

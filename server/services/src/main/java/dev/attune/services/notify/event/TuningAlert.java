@@ -21,7 +21,9 @@ public record TuningAlert(String environment, String application, String policy,
         /** The policy cannot reach its goal. */
         LOST_GOAL,
         /** The policy has had no data for a long time. */
-        DATA_GAP
+        DATA_GAP,
+        /** The policy turned a feature off. */
+        FLAG_OFF
     }
 
     /** Returns the operation that raises the alert. It overwrites the policy's last alert of this kind, so use it once per transaction. */

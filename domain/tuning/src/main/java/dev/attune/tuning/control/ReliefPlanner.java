@@ -1,0 +1,248 @@
+package dev.attune.tuning.control;
+
+import dev.attune.tuning.control.GoalController.Choice;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the next value for one tick in which the goal is missed. The key steps in the direction that helps, and stays away from
+ * its declared value only while the result is better than it was there. Updates the state; not thread-safe.
+ */
+final class ReliefPlanner {
+    /** A smaller step is lost in the noise, and a larger one is a risk for the systems downstream. */
+    private static final double FACTOR_MIN = 1.25;
+
+    private static final double FACTOR_MAX = 2;
+
+    /** Values that differ by less than this factor are not worth a measurement between them. */
+    private static final double GAP_MIN = 1.5;
+
+    /** A key limits nothing while less than this share of it is in use. */
+    private static final double USAGE_BINDING = 0.6;
+
+    /** A metric that fell to this share of its distance from the goal within two ticks is still recovering. */
+    private static final double RECOVERING = 0.8;
+
+    /** Without a throughput, a saturated metric can hide an effect. So this many steps are checked together. */
+    private static final int FUTILE_STEPS_MAX = 3;
+
+    /** A failed step is tried again after this share of the time for which the goal has been missed. */
+    private static final double RETRY_SHARE = 0.5;
+
+    /** The share if the declared value was too small before the incident, and so will be after it. */
+    private static final double RETRY_SHARE_SOON = 1 / 20.0;
+
+    private final GoalController controller;
+    private final Goal goal;
+    private final GoalModel model;
+    private final GoalState state;
+    private final ReliefState relief;
+    private final GoalObservation seen;
+    private final ValueResult here;
+    private final double current;
+    private final double home;
+
+    ReliefPlanner(GoalController controller, GoalModel model, GoalState state, GoalObservation seen) {
+        this.controller = controller;
+        this.goal = controller.goal();
+        this.model = model;
+        this.state = state;
+        this.relief = state.relief;
+        this.seen = seen;
+        this.here = model.result();
+        this.current = seen.current();
+        this.home = controller.home(seen);
+    }
+
+    /** @param before the measurement before the move that this tick checks; null without one */
+    Choice choose(@Nullable OperatingPoint before) {
+        if (relief.atHome != null && relief.atHome.value() != home) relief.atHome = null;
+        ValueResult start = relief.start;
+        if (before != null && start != null && isBeyond(current, before.value())) checkStep(start);
+        if (current == home) compareAtHome();
+        if (!Double.isNaN(state.undoTo)) return undo();
+        if (followsGiveBack()) return takeBackCapacity();
+        if (mayBeNoise()) return Choice.stay("the goal has been missed only briefly");
+        if (goal.distance(seen.metric()) < RECOVERING * goal.distance(seen.metricBefore()))
+            return Choice.stay("the metric is recovering");
+        ValueResult waiting = relief.waiting;
+        if (waiting != null && (model.hasChangedSince(waiting) || isRetryDue(relief.waitingSinceMillis))) {
+            if (model.hasChangedSince(waiting)) state.workElasticity = 1;
+            relief.stopWaiting();
+        }
+        return step();
+    }
+
+    private Choice step() {
+        if (model.relief() > 0 && (!seen.binding() || seen.usage() < USAGE_BINDING * current))
+            return giveUp("the key is not the bottleneck");
+        if (move(1) == current)
+            return giveUp(
+                    current >= seen.ceiling() ? "the total over all instances is reached" : "the key is at its bound");
+        double to = chooseValue();
+        if (to == current)
+            return giveUp(model.measuresWork() ? "a higher value completed no more work" : "no other value was better");
+        if (state.futileMoves == 0) relief.start = here;
+        return new Choice(Choice.Kind.RELIEVE, to, "the goal is missed");
+    }
+
+    /** Stays short of a value that was no better. The peak of the throughput may lie halfway there. */
+    private double chooseValue() {
+        if (isBeyond(home, current)) return home;
+        if (Double.isNaN(relief.useless)) return move(chooseFactor());
+        double gap = relief.useless / current;
+        if (!model.measuresWork() || seen.throughput() == 0 || !(gap > GAP_MIN)) return current;
+        double to = move(StrictMath.sqrt(Math.min(gap, FACTOR_MAX)));
+        return to == relief.useless ? current : to;
+    }
+
+    /** Returns the factor by which the model expects to meet the goal. */
+    private double chooseFactor() {
+        if (state.futileMoves > 0 || (here.growing() && relief.failures > 0)) return FACTOR_MAX;
+        if (!model.knowsDirection()) return FACTOR_MIN;
+        if (model.limitsFailures()) {
+            // Halfway between the usual share and the goal, both a recovery and a further decline show in the metric.
+            double aim = (goal.value() + (Double.isNaN(relief.usual) ? 0 : relief.usual)) / 2;
+            return Math.min(FACTOR_MAX, (1 - aim) / Math.max(0, 1 - seen.metric()));
+        }
+        if (model.measuresWork() && state.workElasticity <= 0) return state.work.isNoisy() ? GAP_MIN : FACTOR_MIN;
+        ResponseCurve curve = model.curve(current, seen.metric());
+        double change = curve.metricChange(seen.metric(), controller.aim()) / curve.elasticity() / goal.share();
+        return Math.max(FACTOR_MIN, Math.min(FACTOR_MAX, StrictMath.exp(Math.abs(change))));
+    }
+
+    private void checkStep(ValueResult start) {
+        boolean helped = model.isBetter(here, start);
+        if (model.measuresWork()) state.workElasticity = helped ? 1 : 0;
+        if (helped) {
+            state.effective = true;
+            state.endFutileMoves();
+            return;
+        }
+        state.futileMoves++;
+        if (mayStillHelp(start)) return;
+        state.endFutileMoves();
+        relief.failures++;
+        relief.useless = current;
+        ValueResult atHome = relief.atHome;
+        boolean startedAway = isBeyond(start.value(), home);
+        if (startedAway && (mustStayAway() || (atHome != null && model.isBetter(start, atHome)))) {
+            state.undoTo = start.value();
+            waitAt(start);
+        } else {
+            state.undoTo = home;
+            relief.left = startedAway ? start : here;
+        }
+    }
+
+    /** A backlog still grows after a step that is too small. Without a stated direction, the first step must help at once. */
+    private boolean mayStillHelp(ValueResult start) {
+        if (model.measuresWork() || (!model.knowsDirection() && relief.failures == 0)) return false;
+        boolean drainsFaster = start.drift() < 0 && here.drift() < start.drift();
+        if (here.growing() || drainsFaster || mustStayAway() || move(1) == current) return true;
+        return relief.failures == 0 && state.futileMoves < FUTILE_STEPS_MAX;
+    }
+
+    /** Compares the declared value with the one that was left for it, and goes back if that was better. */
+    private void compareAtHome() {
+        ValueResult left = relief.left;
+        relief.atHome = here;
+        relief.left = null;
+        if (left == null) return;
+        if (left.value() != relief.useless && model.isBetter(left, here)) {
+            state.undoTo = left.value();
+            relief.comparedMillis = seen.nowMillis();
+            waitAt(left);
+            return;
+        }
+        waitAt(here);
+        if (!model.measuresWork() || left.value() != relief.useless) relief.useless = home;
+        if (model.statesDirection()) return;
+        // The other direction is tried only if the metric got worse with the step, and better again without it.
+        boolean reverses = model.isClearlyCloser(here, left);
+        state.sign = reverses ? -model.sign() : 0;
+        state.effective = false;
+        if (relief.failures <= 1 && (reverses || here.growing())) relief.stopWaiting();
+    }
+
+    private Choice undo() {
+        double to = controller.bound(state.undoTo, seen);
+        if (isBeyond(to, current)) return new Choice(Choice.Kind.UNDO, to, "the declared value was worse");
+        return new Choice(Choice.Kind.UNDO, to, "the last step brought no clear improvement and is undone");
+    }
+
+    private Choice giveUp(String why) {
+        ValueResult atHome = relief.atHome;
+        boolean helps = (atHome != null && model.isBetter(here, atHome)) || here.drift() < 0;
+        if (!isBeyond(current, home) || helps || mustStayAway() || isBrief() || !isRetryDue(relief.comparedMillis))
+            return Choice.lost(why);
+        state.undoTo = home;
+        state.endFutileMoves();
+        relief.left = here;
+        relief.failures++;
+        return new Choice(
+                Choice.Kind.GIVE_UP,
+                home,
+                "the goal cannot be held (" + why + "), so the declared value applies again");
+    }
+
+    /** A hard limit is not put at risk for a comparison, once the key is known to affect it. */
+    private boolean mustStayAway() {
+        return goal.isHard() && state.effective;
+    }
+
+    private void waitAt(ValueResult best) {
+        relief.waiting = best;
+        relief.waitingSinceMillis = seen.nowMillis();
+    }
+
+    /** A recovery downstream may change no measurement at the current value, so only another step can find it. */
+    private boolean isRetryDue(long sinceMillis) {
+        GoalController.Timing timing = controller.timing();
+        boolean soon = relief.metAway && current == home;
+        long backoff = (long) ((soon ? RETRY_SHARE_SOON : RETRY_SHARE) * (sinceMillis - state.missedSinceMillis));
+        long least = Math.max(soon ? 0 : timing.calmMillis(), 2 * timing.settleMillis());
+        return seen.nowMillis() - sinceMillis >= Math.max(least, Math.min(timing.probeMillis(), backoff));
+    }
+
+    private boolean followsGiveBack() {
+        return isBeyond(state.previous, current)
+                && state.previous == controller.bound(state.previous, seen)
+                && state.missedSinceMillis >= state.changedMillis
+                && seen.nowMillis() - state.changedMillis < controller.timing().calmMillis();
+    }
+
+    private Choice takeBackCapacity() {
+        state.fail(current, seen.throughput(), seen.nowMillis());
+        double to = model.limitsFailures() ? Math.max(state.previous, move(chooseFactor())) : state.previous;
+        relief.start = here;
+        return new Choice(Choice.Kind.RESTORE, to, "the goal is missed since the last change");
+    }
+
+    /** A step is compared with this measurement, so its window must not reach back to before the problem. */
+    private boolean mayBeNoise() {
+        if (!isBrief() || recurs()) return false;
+        boolean slight = goal.excess(seen.metric()) < goal.deadBand();
+        return !model.knowsDirection() || (!goal.isHard() && (slight || model.measuresWork() || model.relief() < 0));
+    }
+
+    /** Returns whether the goal is missed again and again while the throughput holds, as with a pool that has no headroom. */
+    private boolean recurs() {
+        OperatingPoint last = state.last;
+        return seen.nowMillis() - state.missEndedMillis < controller.timing().calmMillis()
+                && last != null
+                && seen.throughput() >= last.throughput();
+    }
+
+    private boolean isBrief() {
+        return seen.nowMillis() - state.missedSinceMillis < controller.timing().windowMillis();
+    }
+
+    /** Returns whether a value is further in the direction that helps than another. */
+    private boolean isBeyond(double value, double other) {
+        return (value - other) * model.relief() > 0;
+    }
+
+    private double move(double factor) {
+        return controller.bound(controller.range().move(current, model.relief(), factor), seen);
+    }
+}

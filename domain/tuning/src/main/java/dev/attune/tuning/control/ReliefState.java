@@ -1,0 +1,110 @@
+package dev.attune.tuning.control;
+
+import dev.attune.model.wire.Decoder;
+import dev.attune.model.wire.Encoder;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a {@link GoalState} that compares other values of the key with the declared one. Not thread-safe. */
+final class ReliefState {
+    /** The result of the declared value since the goal was last met; null if it is unknown. */
+    @Nullable ValueResult atHome;
+
+    /** The result of the value from which the steps in progress started; null without such steps. */
+    @Nullable ValueResult start;
+
+    /** The result of the value that was left for the declared one, until both are compared. */
+    @Nullable ValueResult left;
+
+    /** The result of the best value, at which the key waits for the system to change; null if it does not wait. */
+    @Nullable ValueResult waiting;
+
+    long waitingSinceMillis;
+
+    /** The nearest value beyond the best one that was no better. */
+    double useless = Double.NaN;
+
+    /** How often steps were undone since the goal was last met. */
+    int failures;
+
+    /** When the declared value last turned out to be worse than the value that was left for it. */
+    long comparedMillis;
+
+    /** The time of the last tick, and since when the metric has got worse at every tick. */
+    long tickMillis;
+
+    long worseningSinceMillis = GoalState.NEVER;
+
+    /** When the key last had its declared value, and when the goal was last missed. */
+    long homeMillis;
+
+    long missedMillis;
+
+    /** The latest long pause between two periods in which the goal was missed. */
+    long recurrenceMillis;
+
+    /** The usual metric at the declared value while the goal is met; NaN if it is unknown. */
+    double usual = Double.NaN;
+
+    /** Whether the goal was last met at another value than the declared one. */
+    boolean metAway;
+
+    /** The {@link ValueResult#drift} of the last tick. */
+    double drift;
+
+    /** Forgets the comparisons, because the goal is met. */
+    void endIncident() {
+        atHome = null;
+        endSteps();
+    }
+
+    void endSteps() {
+        start = null;
+        left = null;
+        failures = 0;
+        stopWaiting();
+    }
+
+    void stopWaiting() {
+        waiting = null;
+        useless = Double.NaN;
+    }
+
+    void write(Encoder out) {
+        ValueResult.write(out, atHome);
+        ValueResult.write(out, start);
+        ValueResult.write(out, left);
+        ValueResult.write(out, waiting);
+        GoalState.writeNumber(out, useless);
+        for (long time : new long[] {
+            waitingSinceMillis,
+            comparedMillis,
+            tickMillis,
+            worseningSinceMillis,
+            homeMillis,
+            missedMillis,
+            recurrenceMillis
+        }) out.varint(time);
+        out.varint(failures).bool(metAway);
+        GoalState.writeNumber(out, usual);
+        GoalState.writeNumber(out, drift);
+    }
+
+    void read(Decoder in) {
+        atHome = ValueResult.read(in);
+        start = ValueResult.read(in);
+        left = ValueResult.read(in);
+        waiting = ValueResult.read(in);
+        useless = GoalState.readNumber(in);
+        waitingSinceMillis = in.varint();
+        comparedMillis = in.varint();
+        tickMillis = in.varint();
+        worseningSinceMillis = in.varint();
+        homeMillis = in.varint();
+        missedMillis = in.varint();
+        recurrenceMillis = in.varint();
+        failures = in.varint(Integer.MAX_VALUE);
+        metAway = in.bool();
+        usual = GoalState.readNumber(in);
+        drift = GoalState.readNumber(in);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.attune.tuning.plant;
+
+import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
+
+/**
+ * One hour of a service with a policy. The seed chooses the sizes, loads, periods and service times.
+ *
+ * @param spec the fields of the policy, without its envelope
+ * @param fixedMax the highest fixed value to compare with; a rate limit must not exceed its declared value
+ * @param recoverySecond when an incident ends; 0 without one
+ * @param models creates the service; each one gets the same load
+ */
+record Scenario(
+        String spec, int declared, int low, int high, int fixedMax, int recoverySecond, Supplier<ServiceModel> models) {
+    static final int SECONDS = 3_600;
+
+    private static final String POOL = "preset: connection-pool";
+    private static final String REFUSALS =
+            "key: k, goal: {metric: 'ratio(calls_seconds{status=\"429\"}, calls_seconds, 20s)', below: 5%";
+
+    /** The kinds of scenarios. */
+    enum Kind {
+        PEAKS(false),
+        PEAKS_BEYOND_THE_POOL(true),
+        POOL_TOO_SMALL(true),
+        SATURATION(false),
+        SATURATION_AND_POOL_TOO_SMALL(true),
+        RATE_LIMIT(true),
+        BACKLOG(true),
+        CACHE_GOAL(true),
+        // It stops at its hit ratio of 90%, and the best fixed size reaches 100%.
+        CACHE_PRESET(false),
+        RATE_LIMIT_WITHOUT_DIRECTION(false),
+        BACKLOG_WITHOUT_DIRECTION(false),
+        BACKLOG_PEAKS(true),
+        // The workers return to their declared number during the stall, so the backlog drains later.
+        BACKLOG_STALL(false);
+
+        /** Whether the policy is expected to come near the best fixed value. */
+        final boolean improves;
+
+        Kind(boolean improves) {
+            this.improves = improves;
+        }
+    }
+
+    static Scenario of(Kind kind, long seed) {
+        Noise random = new Noise(seed * 100 + kind.ordinal());
+        return switch (kind) {
+            case PEAKS -> peaks(random, seed, between(random, 0.7, 0.95));
+            case PEAKS_BEYOND_THE_POOL -> peaks(random, seed, between(random, 1.2, 2.5));
+            case POOL_TOO_SMALL -> {
+                IntToDoubleFunction usage = rise(random, between(random, 0.4, 0.8), between(random, 1.3, 3));
+                yield pool(random, seed, usage, second -> 100, 0);
+            }
+            case SATURATION -> saturation(random, seed, between(random, 0.5, 0.85));
+            case SATURATION_AND_POOL_TOO_SMALL -> saturation(random, seed, between(random, 1.2, 1.8));
+            case RATE_LIMIT -> rateLimit(random, seed, ", helps: lower}");
+            case RATE_LIMIT_WITHOUT_DIRECTION -> rateLimit(random, seed, "}");
+            case BACKLOG, BACKLOG_PEAKS, BACKLOG_STALL, BACKLOG_WITHOUT_DIRECTION -> backlog(random, seed, kind);
+            case CACHE_PRESET -> cache(random, seed, "preset: cache-size");
+            case CACHE_GOAL ->
+                cache(
+                        random,
+                        seed,
+                        "key: k, goal: {metric: 'ratio(adapter_caffeine_hits_total, cache_lookups_total, 30s)',"
+                                + " above: 90%, helps: higher}");
+        };
+    }
+
+    private static Scenario peaks(Noise random, long seed, double peak) {
+        return pool(random, seed, recur(random, between(random, 0.15, 0.5), peak), second -> 100, 0);
+    }
+
+    /** Returns a load with a peak of up to four minutes every 6 to 15 minutes. */
+    private static IntToDoubleFunction recur(Noise random, double base, double peak) {
+        int period = (int) between(random, 360, 900);
+        int length = (int) between(random, 90, 240);
+        return second -> second % period >= period - length ? peak : base;
+    }
+
+    private static Scenario saturation(Noise random, long seed, double usage) {
+        int start = (int) between(random, 300, 600);
+        int end = (start + (int) between(random, 900, 1_800)) / 10 * 10;
+        double capacity = usage * between(random, 0.2, 0.7);
+        return pool(random, seed, second -> usage, second -> second >= start && second < end ? capacity : 100, end);
+    }
+
+    /** The usage and the database's capacity are multiples of the declared size. */
+    private static Scenario pool(
+            Noise random, long seed, IntToDoubleFunction usage, IntToDoubleFunction capacity, int recoverySecond) {
+        int size = (int) between(random, 5, 25);
+        double query = between(random, 0.03, 0.4);
+        double timeout = new double[] {0.5, 2, 5}[random.below(3)];
+        int high = (int) (size * between(random, 3.5, 6));
+        return new Scenario(
+                POOL,
+                size,
+                2,
+                high,
+                high,
+                recoverySecond,
+                () -> ServiceModel.pool(
+                        new Noise(seed),
+                        second -> usage.applyAsDouble(second) * size / query,
+                        second -> capacity.applyAsDouble(second) * size,
+                        query,
+                        timeout));
+    }
+
+    private static Scenario rateLimit(Noise random, long seed, String direction) {
+        int limit = (int) between(random, 15, 300);
+        double demand = limit * between(random, 0.8, 1.5);
+        int start = (int) between(random, 300, 600);
+        int end = (start + (int) between(random, 600, 2_400)) / 10 * 10;
+        double capacity = Math.min(limit, demand) * between(random, 0.35, 0.85);
+        double usual = random.below(2) * between(random, 0, 0.02);
+        double cost = random.below(2) * between(random, 0, 0.25);
+        return new Scenario(
+                REFUSALS + direction,
+                limit,
+                2,
+                4 * limit,
+                limit,
+                end,
+                () -> ServiceModel.rateLimit(
+                        new Noise(seed),
+                        demand,
+                        second -> second >= start && second < end ? capacity : 2 * limit,
+                        cost,
+                        usual));
+    }
+
+    private static Scenario backlog(Noise random, long seed, Kind kind) {
+        String direction = kind == Kind.BACKLOG_WITHOUT_DIRECTION ? "}" : ", helps: higher}";
+        int workers = (int) between(random, 2, 10);
+        double perWorker = between(random, 2, 20);
+        double capacity = workers * perWorker;
+        double base = capacity * between(random, 0.4, 0.8);
+        double peak = capacity * between(random, 1.3, 4);
+        IntToDoubleFunction load = kind == Kind.BACKLOG_PEAKS ? recur(random, base, peak) : rise(random, base, peak);
+        double stallEnd = kind == Kind.BACKLOG_STALL ? between(random, 1_500, 2_100) : 0;
+        IntToDoubleFunction downstream = second -> second > 1_200 && second < stallEnd ? base / 2 : 100 * peak;
+        int high = (int) (workers * between(random, 6, 14));
+        long lag = Math.round(capacity * between(random, 5, 20));
+        return new Scenario(
+                "key: k, goal: {metric: 'max(consumer_lag, 20s)', below: " + lag + direction,
+                workers,
+                1,
+                high,
+                high,
+                0,
+                () -> ServiceModel.backlog(new Noise(seed), load, perWorker, downstream));
+    }
+
+    private static Scenario cache(Noise random, long seed, String spec) {
+        int size = (int) between(random, 500, 5_000);
+        double keys = size * between(random, 3, 12);
+        double exponent = between(random, 0.15, 0.6);
+        int high = (int) (keys * between(random, 0.7, 2));
+        double lookups = keys / between(random, 10, 60);
+        return new Scenario(
+                spec,
+                size,
+                size / 2,
+                high,
+                high,
+                0,
+                () -> ServiceModel.cache(new Noise(seed), lookups, keys, exponent, size));
+    }
+
+    /** Returns a load that rises at once or over up to ten minutes. */
+    private static IntToDoubleFunction rise(Noise random, double from, double to) {
+        double start = between(random, 300, 600);
+        double seconds = 1 + random.below(2) * between(random, 60, 600);
+        return second -> from + (to - from) * Math.max(0, Math.min(1, (second - start) / seconds));
+    }
+
+    private static double between(Noise random, double low, double high) {
+        return low + (high - low) * random.uniform();
+    }
+}

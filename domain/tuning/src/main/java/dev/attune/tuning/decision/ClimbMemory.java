@@ -69,16 +69,16 @@ public record ClimbMemory(
         return new ClimbMemory(next, known, guards, trialSinceMillis, trials, tripped);
     }
 
-    /** After what everybody had was taken back: it is barred, and a second time within an hour trips the climb. */
+    /** After what everybody had was taken back: it is blocked, and a second time within an hour trips the climb. */
     public ClimbMemory rolledBack(String key, Setting value, Setting from, long nowMillis) {
         GuardState after = guards.rolledBack(of(key, value), from, nowMillis);
         String why = after.tripped(nowMillis) ? "two changes were rolled back within an hour" : tripped;
         return new ClimbMemory(search, caution, after, trialSinceMillis, trials, why);
     }
 
-    /** After a person declined a value: it is barred, and nothing is held against the climb. */
-    public ClimbMemory barred(String key, Setting value, Setting from, long nowMillis) {
-        GuardState after = guards.barred(of(key, value), from, nowMillis);
+    /** After a person declined a value: it is blocked, and nothing is held against the climb. */
+    public ClimbMemory withBlockedValue(String key, Setting value, Setting from, long nowMillis) {
+        GuardState after = guards.withBlockedValue(of(key, value), from, nowMillis);
         return new ClimbMemory(search, caution, after, trialSinceMillis, trials, tripped);
     }
 
@@ -88,19 +88,19 @@ public record ClimbMemory(
     }
 
     /** After a person looked at a tripped climb and trusts it again. */
-    public ClimbMemory trustedAgain() {
+    public ClimbMemory resumed() {
         GuardState forgiven = new GuardState(
                 guards.changedMillis(), guards.budget(), guards.wishes(), guards.quarantines(), List.of());
         return new ClimbMemory(search, caution, forgiven, trialSinceMillis, trials, "");
     }
 
     /** Whether a key may not have a value now. */
-    boolean bars(String key, Setting value, long nowMillis) {
+    boolean blocks(String key, Setting value, long nowMillis) {
         return guards.quarantines().stream()
-                .anyMatch(each -> each.value().text().startsWith(key + " = ") && each.bars(value, nowMillis));
+                .anyMatch(each -> each.value().text().startsWith(key + " = ") && each.blocks(value, nowMillis));
     }
 
-    /** A value as it is barred: what is too much for one key need not be for another. */
+    /** A value as it is blocked: what is too much for one key need not be for another. */
     static Setting of(String key, Setting value) {
         return new Setting(key + " = " + value.text(), value.number());
     }

@@ -166,7 +166,8 @@ public record Climber(
         boolean growth = candidate.number() > climb.incumbent(search)[turn];
         GuardFacts.Binding binding = tick.facts().binding();
         if (growth && (binding == GuardFacts.Binding.NO || binding == GuardFacts.Binding.UNKNOWN)) return false;
-        return caution.allows(climb.places(search, turn)) && !memory.bars(keys.get(turn), candidate, tick.nowMillis());
+        return caution.allows(climb.places(search, turn))
+                && !memory.blocks(keys.get(turn), candidate, tick.nowMillis());
     }
 
     /** Guards of a change, and whether the policy may make it. */

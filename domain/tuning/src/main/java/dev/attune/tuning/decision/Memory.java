@@ -30,7 +30,7 @@ public record Memory(
                 Bytes.EMPTY);
     }
 
-    /** After the last change was taken back: its value is barred, and a second time within an hour trips the policy. */
+    /** After the last change was taken back: its value is blocked, and a second time within an hour trips the policy. */
     public Memory rolledBack(Setting value, Setting from, long nowMillis) {
         GuardState after = guards.rolledBack(value, from, nowMillis);
         String why = after.tripped(nowMillis) ? "two changes were rolled back within an hour" : tripped;
@@ -38,7 +38,7 @@ public record Memory(
     }
 
     /** After a person looked at a tripped policy and trusts it again. */
-    public Memory trustedAgain() {
+    public Memory resumed() {
         GuardState forgiven = new GuardState(
                 guards.changedMillis(), guards.budget(), guards.wishes(), guards.quarantines(), List.of());
         return new Memory(forgiven, threshold, missingSinceMillis, "", Bytes.EMPTY);

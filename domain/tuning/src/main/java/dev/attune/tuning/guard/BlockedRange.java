@@ -5,7 +5,7 @@ import dev.attune.model.wire.Encoder;
 import dev.attune.tuning.control.Setting;
 
 /**
- * A value that was tried and rolled back, and with it everything beyond it; barred for ten minutes, twice as long each
+ * A value that was tried and rolled back, and with it everything beyond it; blocked for ten minutes, twice as long each
  * time it happens again, at most a day.
  *
  * @param value that was rolled back
@@ -25,7 +25,7 @@ public record BlockedRange(Setting value, int direction, long untilMillis, int t
     }
 
     /** Whether a value may not be taken now. */
-    public boolean bars(Setting to, long nowMillis) {
+    public boolean blocks(Setting to, long nowMillis) {
         if (nowMillis >= untilMillis) return false;
         if (!to.isNumber() || !value.isNumber() || direction == 0) return to.sameAs(value);
         return direction > 0 ? to.number() >= value.number() : to.number() <= value.number();

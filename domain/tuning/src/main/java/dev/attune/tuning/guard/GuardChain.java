@@ -68,7 +68,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
         if (walk.refusal == null) to = walk.stabilized(to);
         if (walk.refusal == null) walk.cooledDown();
         if (walk.refusal == null) walk.affordable(facts);
-        if (walk.refusal == null) walk.notBarred(to);
+        if (walk.refusal == null) walk.checkNotBlocked(to);
         if (walk.refusal == null) walk.binding(to, facts);
         if (walk.refusal == null) walk.smallBlast(facts);
         Setting allowed = walk.refusal == null ? to : walk.current;
@@ -187,9 +187,9 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
             if (refusal == null) passed.add("budget");
         }
 
-        void notBarred(Setting to) {
+        void checkNotBlocked(Setting to) {
             for (BlockedRange each : state.quarantines())
-                if (each.bars(to, now))
+                if (each.blocks(to, now))
                     refuse(RefusalReason.QUARANTINE, each.value().text() + " was rolled back");
             if (refusal == null) passed.add("quarantine");
         }

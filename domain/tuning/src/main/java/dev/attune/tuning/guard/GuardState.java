@@ -12,7 +12,7 @@ import java.util.List;
  * @param changedMillis when automation changed it last; the least long for never
  * @param budget the key's own
  * @param wishes what was wanted lately, oldest first
- * @param quarantines what is barred
+ * @param quarantines what is blocked
  * @param rollbacks when changes were rolled back, of the last hour
  */
 public record GuardState(
@@ -58,7 +58,7 @@ public record GuardState(
         return new GuardState(nowMillis, budget.at(nowMillis).spend(), wishes, quarantines, rollbacks);
     }
 
-    /** After a change to {@code value} was rolled back: the value is barred. Reverts cost no budget. */
+    /** After a change to {@code value} was rolled back: the value is blocked. Reverts cost no budget. */
     public GuardState rolledBack(Setting value, Setting from, long nowMillis) {
         int times = 0;
         List<BlockedRange> kept = new ArrayList<>();
@@ -74,8 +74,8 @@ public record GuardState(
         return new GuardState(changedMillis, budget, wishes, kept, recent);
     }
 
-    /** After a person declined a change to {@code value}: it is barred for a while, and nothing is held against the policy. */
-    public GuardState barred(Setting value, Setting from, long nowMillis) {
+    /** After a person declined a change to {@code value}: it is blocked for a while, and nothing is held against the policy. */
+    public GuardState withBlockedValue(Setting value, Setting from, long nowMillis) {
         return new GuardState(
                 changedMillis,
                 budget,

@@ -210,8 +210,8 @@ class ClimberTest {
     void aValueThatHurt_isNotTriedAgainWhileItIsBarred() {
         ClimbMemory hurt = CLIMBER.decide(tick(NOW + 60_000, Mode.AUTO, 0, "", "errors"), trying())
                 .after();
-        assertThat(hurt.bars("pool.size", Setting.of(60), NOW + 60_000)).isTrue();
-        assertThat(hurt.bars("queue.size", Setting.of(60), NOW + 60_000)).isFalse();
+        assertThat(hurt.blocks("pool.size", Setting.of(60), NOW + 60_000)).isTrue();
+        assertThat(hurt.blocks("queue.size", Setting.of(60), NOW + 60_000)).isFalse();
         ClimbMemory memory = hurt;
         for (int i = 2; i < 60; i++) {
             ClimbDecision next = CLIMBER.decide(tick(NOW + i * 60_000L, Mode.AUTO, -0.01, "", ""), memory);

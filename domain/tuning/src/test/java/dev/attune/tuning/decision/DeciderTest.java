@@ -143,7 +143,7 @@ class DeciderTest {
                 fresh.rolledBack(Setting.of(10), Setting.of(256), NOW).rolledBack(Setting.of(12), Setting.of(256), NOW);
 
         assertThat(GOAL.decide(tick(Mode.AUTO, 0.83), tripped).outcome()).isEqualTo(Outcome.RECOMMENDED);
-        assertThat(GOAL.decide(tick(Mode.AUTO, 0.83), tripped.trustedAgain()).outcome())
+        assertThat(GOAL.decide(tick(Mode.AUTO, 0.83), tripped.resumed()).outcome())
                 .isEqualTo(Outcome.APPLY);
     }
 

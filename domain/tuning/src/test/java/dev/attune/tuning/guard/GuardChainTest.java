@@ -101,18 +101,18 @@ class GuardChainTest {
 
     @Test
     void aValueThatWasRolledBack_andEverythingBeyondIt_isBarredEverLonger() {
-        GuardState barred = start.rolledBack(Setting.of(120), CURRENT, NOW);
+        GuardState blocked = start.rolledBack(Setting.of(120), CURRENT, NOW);
 
-        assertThat(chain.check(propose(121, false), CURRENT, FACTS, barred, List.of(), NOW + 599_000)
+        assertThat(chain.check(propose(121, false), CURRENT, FACTS, blocked, List.of(), NOW + 599_000)
                         .refusal())
                 .isEqualTo(RefusalReason.QUARANTINE);
-        assertThat(chain.check(propose(110, false), CURRENT, FACTS, barred, List.of(), NOW + 1_000)
+        assertThat(chain.check(propose(110, false), CURRENT, FACTS, blocked, List.of(), NOW + 1_000)
                         .refusal())
                 .isNull();
-        assertThat(chain.check(propose(121, false), CURRENT, FACTS, barred, List.of(), NOW + 601_000)
+        assertThat(chain.check(propose(121, false), CURRENT, FACTS, blocked, List.of(), NOW + 601_000)
                         .refusal())
                 .isNull();
-        GuardState again = barred.rolledBack(Setting.of(120), CURRENT, NOW + 601_000);
+        GuardState again = blocked.rolledBack(Setting.of(120), CURRENT, NOW + 601_000);
         assertThat(chain.check(propose(121, false), CURRENT, FACTS, again, List.of(), NOW + 1_700_000)
                         .refusal())
                 .isEqualTo(RefusalReason.QUARANTINE);

@@ -71,10 +71,10 @@ final class TuneJson {
                         .range()
                         .map(range -> new PolicyInfo.Range(range.min(), range.max(), range.step(), word(range.scale())))
                         .orElse(null),
-                app.survey().killed(id, nowMillis),
-                app.survey().pinned(id, policy.key(), nowMillis),
+                app.snapshot().killed(id, nowMillis),
+                app.snapshot().pinned(id, policy.key(), nowMillis),
                 problem(app, policy),
-                app.survey().state(id).map(TuneJson::toState).orElse(NO_STATE));
+                app.snapshot().state(id).map(TuneJson::toState).orElse(NO_STATE));
     }
 
     /** Why the policy decides nothing; empty when it does. */
@@ -82,7 +82,7 @@ final class TuneJson {
         if (app.view().present(policy.target()).isEmpty()) return "there is no file " + policy.target();
         if (policy.climbs()) return "";
         try {
-            policy.decider(app.survey().profile(policy.id()).orElse(null));
+            policy.decider(app.snapshot().profile(policy.id()).orElse(null));
             return "";
         } catch (IllegalArgumentException e) {
             return String.valueOf(e.getMessage());

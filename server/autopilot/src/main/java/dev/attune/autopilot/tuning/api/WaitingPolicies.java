@@ -31,7 +31,7 @@ public final class WaitingPolicies implements Proposals {
     }
 
     private static boolean asks(AppPolicies app, LoadedPolicy policy) {
-        return app.survey()
+        return app.snapshot()
                 .state(policy.id())
                 .filter(state -> state.asked() != null)
                 .isPresent();

@@ -71,9 +71,9 @@ final class ClimbIteration {
         this.leadership = leadership;
         this.policy = policy;
         this.now = services.clock().millis();
-        this.state = app.survey()
+        this.state = app.snapshot()
                 .state(policy.id())
-                .map(each -> each.climbs() ? each : each.remembering(fresh()))
+                .map(each -> each.climbs() ? each : each.withMemory(fresh()))
                 .orElseGet(() -> PolicyState.fresh(fresh()));
         this.at = new PolicyContext(app, policy, state);
         this.around = new GuardInputs(services, at, now);
@@ -250,7 +250,7 @@ final class ClimbIteration {
     }
 
     private void trial(PolicyState.Moving moving, @Nullable Rollout rollout) {
-        boolean forbidden = !at.survey().killed(policy.id(), now).isEmpty()
+        boolean forbidden = !at.snapshot().killed(policy.id(), now).isEmpty()
                 || !around.pinned().isEmpty();
         ClimbMemory memory = state.climb();
         if (!memory.tries()) {
@@ -344,8 +344,8 @@ final class ClimbIteration {
     }
 
     /** Takes back the trial of a climb that is there no more. */
-    static void orphaned(TuningServices services, LeaderTerm leadership, TuningSnapshot survey, PolicyId id) {
-        PolicyState state = survey.state(id).orElseThrow();
+    static void orphaned(TuningServices services, LeaderTerm leadership, TuningSnapshot snapshot, PolicyId id) {
+        PolicyState state = snapshot.state(id).orElseThrow();
         PolicyState.Moving moving = state.moving();
         if (moving == null) return;
         Rollout rollout = rollout(services, id, moving);
@@ -359,7 +359,7 @@ final class ClimbIteration {
         }
         TransactionBuilder transaction = new TransactionBuilder()
                 .when(leadership.fence())
-                .when(survey.unchanged(TuneKeys.state(id)))
+                .when(snapshot.unchanged(TuneKeys.state(id)))
                 .put(TuneKeys.state(id), state.moving(null).encode());
         services.reads().run(transaction.txn());
     }

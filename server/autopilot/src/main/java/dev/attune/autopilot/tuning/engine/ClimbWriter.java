@@ -94,7 +94,7 @@ final class ClimbWriter {
         TransactionBuilder transaction =
                 log.begin(entry, after(decision, entry), decision.step() == Step.ASKED, handPins);
         if (won) {
-            transaction.when(at.survey().stillFree(at.policy().id(), decision.key()));
+            transaction.when(at.snapshot().requireNoNewOverride(at.policy().id(), decision.key()));
             log.spend(transaction, entry.atMillis());
             changes.audit(transaction, "tune.apply", decision.key(), decision.sentence());
         }

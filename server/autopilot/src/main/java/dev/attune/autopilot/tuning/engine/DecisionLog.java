@@ -144,7 +144,7 @@ final class DecisionLog {
     private void spend(TransactionBuilder transaction, Bytes key, Budget budget) {
         Encoder out = new Encoder(32);
         budget.spend().write(out);
-        transaction.when(at.survey().unchanged(key)).put(key, out.toBytes());
+        transaction.when(at.snapshot().unchanged(key)).put(key, out.toBytes());
     }
 
     /** Writes a decision that was begun. */

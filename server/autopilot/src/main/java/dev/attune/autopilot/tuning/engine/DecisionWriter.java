@@ -118,8 +118,8 @@ final class DecisionWriter {
         } catch (RuntimeException failure) {
             String why = DecisionLog.refusedFor(failure);
             if (why.isEmpty()) throw failure;
-            DueTick barred = due.around(facts -> facts.held(facts.killed(), facts.pinned(), why));
-            record(barred, barred.decide(memory), wanted);
+            DueTick blocked = due.around(facts -> facts.held(facts.killed(), facts.pinned(), why));
+            record(blocked, blocked.decide(memory), wanted);
         }
     }
 
@@ -247,12 +247,12 @@ final class DecisionWriter {
                     watched.unguarded() ? List.of() : watched.decisions(),
                     OutcomeEntry.What.KEPT,
                     "Kept: " + judged.reason() + ".",
-                    judged.known() ? next.good(value) : next);
+                    judged.known() ? next.withLastGood(value) : next);
             return;
         }
         PolicyId id = at.policy().id();
-        boolean forbidden = !at.survey().killed(id, now).isEmpty()
-                || !at.survey().pinned(id, key, now).isEmpty();
+        boolean forbidden = !at.snapshot().killed(id, now).isEmpty()
+                || !at.snapshot().pinned(id, key, now).isEmpty();
         // Nothing acts past a kill switch or a pin; a rollout that holds the file ends soon.
         if (forbidden || at.view().lockedBy(file.file()) != 0) return;
         String sentence = id.name() + " takes " + key + " back from " + value + " to " + watched.before() + ", as "
@@ -280,7 +280,7 @@ final class DecisionWriter {
         PolicyState next = at.state().moving(null);
         if (end.committed()) {
             next = next.expecting(moving.to()).trip(at.notInEffect());
-            if (shown == null || shown.known()) next = next.good(moving.to());
+            if (shown == null || shown.known()) next = next.withLastGood(moving.to());
         } else {
             next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now);
             services.meters().reverted(at.policy().id());

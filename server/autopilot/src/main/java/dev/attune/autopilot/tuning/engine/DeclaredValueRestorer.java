@@ -46,7 +46,7 @@ final class DeclaredValueRestorer {
         this.services = services;
         this.leadership = leadership;
         this.app = app;
-        this.snapshot = app.survey();
+        this.snapshot = app.snapshot();
         this.view = app.view();
         this.now = services.clock().millis();
     }
@@ -127,7 +127,7 @@ final class DeclaredValueRestorer {
         TransactionBuilder transaction = new TransactionBuilder()
                 .when(leadership.fence())
                 .when(snapshot.unchanged(TuneKeys.state(id)))
-                .when(snapshot.stillFree(id, change.key()))
+                .when(snapshot.requireNoNewOverride(id, change.key()))
                 .when(plan.conditions())
                 .write(plan.operations())
                 .write(DeclaredValues.planChange(
@@ -137,7 +137,7 @@ final class DeclaredValueRestorer {
                 .put(
                         TuneKeys.state(id),
                         state.expecting(change.to())
-                                .good(change.to())
+                                .withLastGood(change.to())
                                 .verifying(null)
                                 .asking(null)
                                 .encode());

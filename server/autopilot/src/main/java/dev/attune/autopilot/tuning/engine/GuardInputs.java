@@ -78,7 +78,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
      * @param rollout of the policy itself; 0 for none
      */
     GuardFacts facts(Optional<ManualOverride> handPin, GuardFacts.Binding binding, long rollout) {
-        TuningSnapshot survey = at.survey();
+        TuningSnapshot snapshot = at.snapshot();
         AppView view = at.view();
         LoadedPolicy policy = at.policy();
         String frozen = policy.spec().frozen(nowMillis);
@@ -87,7 +87,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
         if (pinned.isEmpty()) pinned = handPin.map(ManualOverride::words).orElse("");
         int inFlight = 0;
         int inEnvironment = 0;
-        for (Map.Entry<PolicyId, PolicyState> each : survey.states().entrySet()) {
+        for (Map.Entry<PolicyId, PolicyState> each : snapshot.states().entrySet()) {
             PolicyId other = each.getKey();
             boolean near = other.environment().equals(view.environment()) && !other.equals(policy.id());
             if (!near || !each.getValue().hasChangeInProgress()) continue;
@@ -96,7 +96,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
         }
         boolean full = inEnvironment >= view.rules().tuning().changesInProgress();
         return GuardFacts.none(nowMillis)
-                .held(survey.killed(policy.id(), nowMillis), pinned, frozen)
+                .held(snapshot.killed(policy.id(), nowMillis), pinned, frozen)
                 .binding(binding)
                 .amid(view.describeLock(policy.target(), rollout), "", inFlight, full ? GuardFacts.ENVIRONMENT_FULL : 0)
                 .budgets(at.applicationBudget(nowMillis), at.environmentBudget(nowMillis));
@@ -105,7 +105,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
     /** Why a person keeps one of the keys; empty when nobody does. */
     String pinned() {
         for (String each : at.policy().spec().keys()) {
-            String pinned = at.survey().pinned(at.policy().id(), each, nowMillis);
+            String pinned = at.snapshot().pinned(at.policy().id(), each, nowMillis);
             if (!pinned.isEmpty()) return pinned;
         }
         return "";
@@ -126,7 +126,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                     each.target().equals(policy.target()) && each.spec().keys().contains(key);
             if (!same || each.id().equals(policy.id())) continue;
             others.add(claim(
-                    each, at.survey().state(each.id()).map(PolicyState::wish).orElse("")));
+                    each, at.snapshot().state(each.id()).map(PolicyState::wish).orElse("")));
         }
         ValueRange.Relief relief =
                 policy.spec().action().range().map(ValueRange::relief).orElse(ValueRange.Relief.NONE);

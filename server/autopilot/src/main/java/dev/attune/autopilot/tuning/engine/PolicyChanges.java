@@ -141,7 +141,7 @@ public final class PolicyChanges {
                 .write(declared);
         record.add(transaction, effect);
         run(transaction);
-        return told(change, effect);
+        return logChange(change, effect);
     }
 
     private Operation rememberDeclared(KeyChange change, List<String> outcomes) {
@@ -160,10 +160,10 @@ public final class PolicyChanges {
         });
         RolloutRecord started =
                 services.rollouts().startByPolicy(at.policy().id().environment(), request, load, author);
-        return told(change, new DecisionEntry.Effect(0, started.number()));
+        return logChange(change, new DecisionEntry.Effect(0, started.number()));
     }
 
-    private DecisionEntry.Effect told(KeyChange change, DecisionEntry.Effect effect) {
+    private DecisionEntry.Effect logChange(KeyChange change, DecisionEntry.Effect effect) {
         LOG.info(
                 "event=tuned policy={} by=\"{}\" key={} from={} to={} release={} rollout={}",
                 at.policy().id(),
@@ -177,7 +177,8 @@ public final class PolicyChanges {
     }
 
     private TransactionBuilder begin(KeyChange change, PolicyState next) {
-        return begin(next.asking(null)).when(at.survey().stillFree(at.policy().id(), change.key()));
+        return begin(next.asking(null))
+                .when(at.snapshot().requireNoNewOverride(at.policy().id(), change.key()));
     }
 
     /** A transaction after which the policy remembers {@code next}, if nothing else became of it meanwhile. */
@@ -191,7 +192,7 @@ public final class PolicyChanges {
                     TuningAlert.Kind.TRIP,
                     "The policy only recommends, as " + next.tripped() + ". To continue, run attune tune resume "
                             + at.policy().id() + ".");
-        return transaction.when(at.survey().unchanged(key)).put(key, next.encode());
+        return transaction.when(at.snapshot().unchanged(key)).put(key, next.encode());
     }
 
     /** Notifies people when the transaction commits. */

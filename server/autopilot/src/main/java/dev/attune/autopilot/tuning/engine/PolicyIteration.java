@@ -51,9 +51,9 @@ final class PolicyIteration {
         this.policy = policy;
         this.now = services.clock().millis();
         int perHour = policy.spec().rhythm().changesPerHour();
-        PolicyState state = app.survey()
+        PolicyState state = app.snapshot()
                 .state(policy.id())
-                .map(each -> each.ruled(perHour, now))
+                .map(each -> each.withoutClimb(perHour, now))
                 .orElseGet(() -> PolicyState.fresh(Memory.start(perHour, now)));
         this.at = new PolicyContext(app, policy, state);
         this.around = new GuardInputs(services, at, now);
@@ -71,7 +71,7 @@ final class PolicyIteration {
         Optional<Setting> current = found.flatMap(file -> file.setting(policy.key()));
         if (current.isEmpty()) return;
         TargetFile file = found.get();
-        DecisionEntry.Measured model = at.survey().profile(policy.id()).orElse(null);
+        DecisionEntry.Measured model = at.snapshot().profile(policy.id()).orElse(null);
         Decider decider;
         try {
             decider = policy.decider(model);

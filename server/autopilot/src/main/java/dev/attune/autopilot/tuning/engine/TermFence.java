@@ -35,11 +35,11 @@ final class TermFence {
      *
      * @param term in which this node leads
      */
-    Optional<Compare> hold(TuningSnapshot survey, long term, long nowMillis) {
-        long written = survey.find(TuneKeys.TERM)
+    Optional<Compare> hold(TuningSnapshot snapshot, long term, long nowMillis) {
+        long written = snapshot.find(TuneKeys.TERM)
                 .map(each -> new Decoder(each.value()).varint())
                 .orElse(-1L);
-        Compare unchanged = survey.unchanged(TuneKeys.TERM);
+        Compare unchanged = snapshot.unchanged(TuneKeys.TERM);
         if (written > term) return Optional.empty();
         if (written == term) {
             if (claimed != term) claim(term, nowMillis);

@@ -59,15 +59,16 @@ public final class TuningHost {
             services.meters().observe(Map.of(), services.clock().millis());
             return;
         }
-        TuningSnapshot survey = TuningSnapshot.read(services.reads(), ReadLevel.STALE);
-        if (survey.sources().isEmpty()) return;
-        Optional<Compare> held = fence.hold(survey, now.term(), services.clock().millis());
+        TuningSnapshot snapshot = TuningSnapshot.read(services.reads(), ReadLevel.STALE);
+        if (snapshot.sources().isEmpty()) return;
+        Optional<Compare> held =
+                fence.hold(snapshot, now.term(), services.clock().millis());
         if (held.isEmpty()) return;
-        applications(survey, new LeaderTerm(held.get(), now.term(), fence.sinceMillis()));
+        applications(snapshot, new LeaderTerm(held.get(), now.term(), fence.sinceMillis()));
     }
 
-    private void applications(TuningSnapshot survey, LeaderTerm leadership) {
-        Set<Coordinate> skipped = survey.skipped();
+    private void applications(TuningSnapshot snapshot, LeaderTerm leadership) {
+        Set<Coordinate> skipped = snapshot.skipped();
         for (Coordinate file : skipped)
             if (!loggedAsSkipped.contains(file))
                 LOG.warn("event=policy-file-skipped reason=\"{}\"", PolicySizeLimit.describeSkipped(file));
@@ -76,16 +77,16 @@ public final class TuningHost {
         retryMillis.values().removeIf(due -> due <= services.clock().millis());
         Map<PolicyId, PolicyState> running = new TreeMap<>();
 
-        for (List<Coordinate> each : survey.sources().values())
+        for (List<Coordinate> each : snapshot.sources().values())
             try {
                 AppPolicies app = AppPolicies.read(
-                        services.reads(), services.instances(), services.cachedPolicies(), survey, each);
+                        services.reads(), services.instances(), services.cachedPolicies(), snapshot, each);
                 for (LoadedPolicy policy : app.tuning())
                     if (policy.spec().mode() != Mode.OFF)
-                        survey.state(policy.id()).ifPresent(state -> running.put(policy.id(), state));
+                        snapshot.state(policy.id()).ifPresent(state -> running.put(policy.id(), state));
                 application(leadership, app);
             } catch (RuntimeException failure) {
-                told(each.get(0).application(), failure);
+                logFailure(each.get(0).application(), failure);
             }
         services.meters().observe(running, services.clock().millis());
     }
@@ -100,7 +101,7 @@ public final class TuningHost {
                 // The snapshot is outdated after a release, so the other policies wait for the next iteration.
                 if (restorer.restore(each)) return;
             } catch (RuntimeException failure) {
-                told(each.toString(), failure);
+                logFailure(each.toString(), failure);
             }
         for (LoadedPolicy each : app.tuning())
             if (!retryMillis.containsKey(each.id()))
@@ -113,33 +114,33 @@ public final class TuningHost {
                 } catch (RuntimeException failure) {
                     if (QueryTimeout.needsBackoff(failure))
                         retryMillis.put(each.id(), services.clock().millis() + QueryTimeout.BACKOFF_MILLIS);
-                    told(each.id().toString(), failure);
+                    logFailure(each.id().toString(), failure);
                 }
     }
 
     /** Cleans up after policies that were deleted or have stopped climbing. */
     private void orphans(LeaderTerm leadership, AppPolicies app) {
 
-        boolean crowded = app.survey().hasTooManyStates() && app.isComplete();
-        for (Map.Entry<PolicyId, PolicyState> each : app.survey().states().entrySet()) {
+        boolean crowded = app.snapshot().hasTooManyStates() && app.isComplete();
+        for (Map.Entry<PolicyId, PolicyState> each : app.snapshot().states().entrySet()) {
             PolicyId id = each.getKey();
             PolicyState.Moving moving = each.getValue().moving();
             boolean here = id.environment().equals(app.view().environment())
                     && id.application().equals(app.view().application());
             if (here && crowded && moving == null && app.find(id.name()).isEmpty())
-                forget(leadership, app.survey(), id);
+                forget(leadership, app.snapshot(), id);
             if (!here || moving == null || moving.trial() == null) continue;
             if (app.find(id.name()).filter(LoadedPolicy::climbs).isPresent()) continue;
             try {
-                ClimbIteration.orphaned(services, leadership, app.survey(), id);
+                ClimbIteration.orphaned(services, leadership, app.snapshot(), id);
             } catch (RuntimeException failure) {
-                told(id.toString(), failure);
+                logFailure(id.toString(), failure);
             }
         }
     }
 
     /** Deletes the state of a deleted policy. Its decisions go too, because the state holds their count. */
-    private void forget(LeaderTerm leadership, TuningSnapshot survey, PolicyId id) {
+    private void forget(LeaderTerm leadership, TuningSnapshot snapshot, PolicyId id) {
         List<Operation> deletes = Stream.of(
                         KeyRange.key(TuneKeys.state(id)),
                         KeyRange.key(TuneKeys.profile(id)),
@@ -150,10 +151,10 @@ public final class TuningHost {
         try {
             KeyspaceClient.Done done = services.reads()
                     .run(new Operation.Txn(
-                            List.of(leadership.fence(), survey.unchanged(TuneKeys.state(id))), deletes, List.of()));
+                            List.of(leadership.fence(), snapshot.unchanged(TuneKeys.state(id))), deletes, List.of()));
             if (done.succeeded()) LOG.info("event=policy-history-deleted policy={}", id);
         } catch (RuntimeException failure) {
-            told(id.toString(), failure);
+            logFailure(id.toString(), failure);
         }
     }
 
@@ -164,7 +165,7 @@ public final class TuningHost {
         services.signals().want(app.view().environment(), app.view().application(), selectors);
     }
 
-    private static void told(String what, Throwable failure) {
+    private static void logFailure(String what, Throwable failure) {
         Throwable cause = failure;
         // What changed meanwhile, and what is away for a moment, is looked at again a second later.
         if (cause instanceof AttuneException && !QueryTimeout.needsBackoff(cause))

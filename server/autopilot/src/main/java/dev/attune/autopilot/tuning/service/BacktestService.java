@@ -125,11 +125,11 @@ public final class BacktestService {
                 place.environment(), place.application(), spec.metadata().name());
         LoadedPolicy policy = new LoadedPolicy(id, spec, place, 1, "0".repeat(64));
         long now = services.clock().millis();
-        TuningSnapshot survey = TuningSnapshot.read(services.reads(), ReadLevel.STALE);
+        TuningSnapshot snapshot = TuningSnapshot.read(services.reads(), ReadLevel.STALE);
         AppView view = AppView.read(
                 services.reads(), services.instances(), place.environment(), place.application(), ReadLevel.STALE);
         TargetFile file = TargetFile.read(services.cachedPolicies(), view, policy.target());
-        Decider decider = decider(policy, survey);
+        Decider decider = decider(policy, snapshot);
         Setting start = file.setting(policy.key()).orElseThrow(() -> absent(policy));
         Facts facts = file.facts(now, Long.MIN_VALUE);
         Backtest.Span span = new Backtest.Span(Math.max(0, now - sinceMillis), now);
@@ -146,9 +146,9 @@ public final class BacktestService {
                                 span));
     }
 
-    private static Decider decider(LoadedPolicy policy, TuningSnapshot survey) {
+    private static Decider decider(LoadedPolicy policy, TuningSnapshot snapshot) {
         try {
-            return policy.decider(survey.profile(policy.id()).orElse(null));
+            return policy.decider(snapshot.profile(policy.id()).orElse(null));
         } catch (IllegalArgumentException e) {
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, String.valueOf(e.getMessage()), e);
         }

@@ -85,7 +85,7 @@ public final class DecisionService {
         if (at.policy().climbs()) {
             ClimbDecision recorded = ClimbDecision.read(entry.recordBytes());
             requireSame(at.policy(), recorded.version());
-            PolicyState next = at.state().remembering(recorded.after().trying(now()));
+            PolicyState next = at.state().withMemory(recorded.after().trying(now()));
             // What it may take for all if it wins was asked for too.
             return changes.tryOut(change, recorded.tick().trial(), next, record);
         }
@@ -93,7 +93,7 @@ public final class DecisionService {
         requireSame(at.policy(), recorded.version());
         Decider decider = at.policy().decider(entry.source().model());
         Memory memory = decider.agreed(recorded, at.state().remembered(), now());
-        return changes.apply(change, recorded.proposal().urgent(), at.state().remembering(memory), record);
+        return changes.apply(change, recorded.proposal().urgent(), at.state().withMemory(memory), record);
     }
 
     private static void requireSame(LoadedPolicy policy, String version) {
@@ -107,8 +107,8 @@ public final class DecisionService {
     private void requireFree(PolicyContext at, TargetFile file, String key, String from) {
         long now = now();
         PolicyId id = at.policy().id();
-        require(at.survey().killed(id, now), "Automation is switched off: ");
-        require(at.survey().pinned(id, key, now), "The key is pinned: ");
+        require(at.snapshot().killed(id, now), "Automation is switched off: ");
+        require(at.snapshot().pinned(id, key, now), "The key is pinned: ");
         require(at.policy().spec().frozen(now), "Changes are frozen: ");
         require(at.view().frozen(now), "Changes are frozen: ");
         require(at.view().describeLock(at.policy().target(), 0), "Another change is in progress: ");
@@ -132,10 +132,11 @@ public final class DecisionService {
         PolicyContext at = views.one(caller, Verb.APPROVE, id);
         PolicyState.Asked asked = asked(at, number);
         // As if it had been tried: the same wish does not come again at the next tick.
-        PolicyState barred = at.state().barred(at.key(), Setting.of(asked.to()), Setting.of(asked.from()), now());
+        PolicyState blocked =
+                at.state().withBlockedValue(at.key(), Setting.of(asked.to()), Setting.of(asked.from()), now());
         String sentence = "Declined by " + who + (reason.isEmpty() ? "." : ": " + reason);
         PolicyChanges changes = PolicyChanges.by(who, services, at);
-        TransactionBuilder transaction = changes.begin(barred.asking(null));
+        TransactionBuilder transaction = changes.begin(blocked.asking(null));
         changes.note(transaction, List.of(number), OutcomeEntry.What.REJECTED, sentence, 0);
         changes.audit(transaction, "tune.reject", at.key(), sentence);
         changes.run(transaction);

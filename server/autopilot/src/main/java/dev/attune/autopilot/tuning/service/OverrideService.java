@@ -62,8 +62,8 @@ public final class OverrideService {
                 .write(Operation.Delete.of(TuneKeys.pause(id)))
                 .write(services.audit().record(caller.name(), "tune.resume", id.toString(), ""));
         if (!at.state().tripped().isEmpty()) {
-            PolicyState next = at.state().trustedAgain();
-            transaction.when(at.survey().unchanged(TuneKeys.state(id))).put(TuneKeys.state(id), next.encode());
+            PolicyState next = at.state().resumed();
+            transaction.when(at.snapshot().unchanged(TuneKeys.state(id))).put(TuneKeys.state(id), next.encode());
         }
         done(transaction);
     }

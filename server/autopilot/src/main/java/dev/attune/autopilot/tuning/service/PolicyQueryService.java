@@ -83,12 +83,12 @@ public final class PolicyQueryService {
     /** Those of an environment, an application at a time, without their instances and untuned files. */
     public List<AppPolicies> list(Principal caller, String environment) {
         caller.require(List.of(Verb.READ), environment, "", "");
-        TuningSnapshot survey = TuningSnapshot.read(reads, ReadLevel.LINEARIZABLE);
+        TuningSnapshot snapshot = TuningSnapshot.read(reads, ReadLevel.LINEARIZABLE);
         List<AppPolicies> apps = new ArrayList<>();
 
-        for (List<Coordinate> each : survey.sources().values())
+        for (List<Coordinate> each : snapshot.sources().values())
             if (each.get(0).environment().equals(environment)) {
-                AppPolicies own = AppPolicies.read(reads, InstanceReader.NONE, cachedPolicies, survey, each);
+                AppPolicies own = AppPolicies.read(reads, InstanceReader.NONE, cachedPolicies, snapshot, each);
                 AppPolicies app = apps.isEmpty() ? own : own.withRulesOf(apps.get(0));
                 app.view()
                         .pointers()
@@ -109,19 +109,19 @@ public final class PolicyQueryService {
     /** The same for a caller who wants to do this to the file of its key. */
     PolicyContext one(Principal caller, Verb verb, PolicyId id) {
         caller.require(List.of(verb), id.environment(), id.application(), "");
-        TuningSnapshot survey = TuningSnapshot.read(reads, ReadLevel.LINEARIZABLE);
-        List<Coordinate> sources = survey.sources().get(id.environment() + "/" + id.application());
+        TuningSnapshot snapshot = TuningSnapshot.read(reads, ReadLevel.LINEARIZABLE);
+        List<Coordinate> sources = snapshot.sources().get(id.environment() + "/" + id.application());
         if (sources == null) throw absent(id);
-        AppPolicies app = AppPolicies.read(reads, instances, cachedPolicies, survey, sources);
+        AppPolicies app = AppPolicies.read(reads, instances, cachedPolicies, snapshot, sources);
         LoadedPolicy policy = app.find(id.name()).orElseThrow(() -> sources.stream()
-                .filter(file -> survey.isSkipped(file) && caller.rights().allows(Verb.READ, file))
+                .filter(file -> snapshot.isSkipped(file) && caller.rights().allows(Verb.READ, file))
                 .findFirst()
                 .map(file -> new AttuneException(ErrorCode.FAILED_PRECONDITION, PolicySizeLimit.describeSkipped(file)))
                 .orElseGet(() -> absent(id)));
         caller.require(policy.file(), Verb.READ);
         caller.require(policy.target(), verb);
         int perHour = policy.spec().rhythm().changesPerHour();
-        PolicyState state = survey.state(id).orElseGet(() -> PolicyState.fresh(Memory.start(perHour, 0)));
+        PolicyState state = snapshot.state(id).orElseGet(() -> PolicyState.fresh(Memory.start(perHour, 0)));
         return new PolicyContext(app, policy, state);
     }
 

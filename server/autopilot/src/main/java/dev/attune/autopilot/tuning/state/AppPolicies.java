@@ -21,13 +21,13 @@ import java.util.Optional;
 /**
  * An application's policies, with what they rest on.
  *
- * @param survey what is stored of tuning
+ * @param snapshot what is stored of tuning
  * @param tuning the policies that tune, each name once
  * @param all policies of every kind
  * @param problems of files that cannot be read, and of names that are taken
  */
 public record AppPolicies(
-        TuningSnapshot survey, AppView view, List<LoadedPolicy> tuning, List<Policy> all, List<String> problems) {
+        TuningSnapshot snapshot, AppView view, List<LoadedPolicy> tuning, List<Policy> all, List<String> problems) {
     private static final String WARNING = ": warning: policy ";
 
     /** @param sources the files of the application that hold, or held, policies; one at least */
@@ -35,16 +35,16 @@ public record AppPolicies(
             KeyspaceClient reads,
             InstanceReader fleet,
             PolicyCache cachedPolicies,
-            TuningSnapshot survey,
+            TuningSnapshot snapshot,
             List<Coordinate> sources) {
         Coordinate any = sources.get(0);
         AppView view = AppView.read(reads, fleet, any.environment(), any.application(), ReadLevel.STALE);
-        AppPolicies found = new AppPolicies(survey, view, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        AppPolicies found = new AppPolicies(snapshot, view, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
 
         for (Coordinate file : sources) {
             Optional<Pointer> pointer = view.present(file);
             if (pointer.isEmpty()) continue;
-            if (survey.isSkipped(file)) {
+            if (snapshot.isSkipped(file)) {
                 found.problems.add(PolicySizeLimit.describeSkipped(file));
                 continue;
             }
@@ -76,7 +76,7 @@ public record AppPolicies(
                         && caller.rights().allows(Verb.READ, each.target()))
                 .toList();
         boolean everything = caller.rights().allowsAll(Verb.READ, view.environment(), view.application());
-        return new AppPolicies(survey, view, seen, all, everything ? problems : List.of());
+        return new AppPolicies(snapshot, view, seen, all, everything ? problems : List.of());
     }
 
     /** Returns a copy that shares the environment settings of another application. Freeze reasons can make them large. */
@@ -89,7 +89,7 @@ public record AppPolicies(
                 view.instances(),
                 view.unknown(),
                 view.level());
-        return new AppPolicies(survey, shared, tuning, all, problems);
+        return new AppPolicies(snapshot, shared, tuning, all, problems);
     }
 
     /** Returns whether every policy of the application was loaded. */
@@ -106,7 +106,7 @@ public record AppPolicies(
         return !view.level().enables(Behavior.GOALS_NEED_NO_GAIN)
                 && policy.spec().mode().compareTo(Mode.APPROVE) >= 0
                 && policy.spec().isGoalWithoutGain()
-                && survey.profile(policy.id()).isEmpty();
+                && snapshot.profile(policy.id()).isEmpty();
     }
 
     /** Returns the rollout policy that covers a policy's key. */

@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param state what it remembers
  */
 public record PolicyContext(AppPolicies app, LoadedPolicy policy, PolicyState state) {
-    public TuningSnapshot survey() {
-        return app.survey();
+    public TuningSnapshot snapshot() {
+        return app.snapshot();
     }
 
     public AppView view() {
@@ -54,14 +54,16 @@ public record PolicyContext(AppPolicies app, LoadedPolicy policy, PolicyState st
     }
 
     public Budget applicationBudget(long nowMillis) {
-        return survey().budget(
+        return snapshot()
+                .budget(
                         TuneKeys.budget(view().environment(), view().application()),
                         view().rules().tuning().applicationChangesPerHour(),
                         nowMillis);
     }
 
     public Budget environmentBudget(long nowMillis) {
-        return survey().budget(
+        return snapshot()
+                .budget(
                         TuneKeys.budget(view().environment()),
                         view().rules().tuning().changesPerHour(),
                         nowMillis);

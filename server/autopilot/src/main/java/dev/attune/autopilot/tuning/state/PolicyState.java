@@ -109,8 +109,8 @@ public record PolicyState(
     }
 
     /** For a policy that does not climb, even if it did before its text was changed. */
-    public PolicyState ruled(int changesPerHour, long nowMillis) {
-        return climbs() ? remembering(Memory.start(changesPerHour, nowMillis)) : this;
+    public PolicyState withoutClimb(int changesPerHour, long nowMillis) {
+        return climbs() ? withMemory(Memory.start(changesPerHour, nowMillis)) : this;
     }
 
     /** Why the policy is no longer trusted; empty while it is. */
@@ -121,8 +121,8 @@ public record PolicyState(
     /** Returns the state of a policy that only recommends from now on; this state if {@code why} is empty. */
     public PolicyState trip(String why) {
         return climbs()
-                ? remembering(climb().trip(why))
-                : remembering(remembered().trip(why));
+                ? withMemory(climb().trip(why))
+                : withMemory(remembered().trip(why));
     }
 
     /** Returns the lasting problems as of the newest decision. */
@@ -136,24 +136,24 @@ public record PolicyState(
         return moving != null || (verifying != null && !verifying.unguarded());
     }
 
-    public PolicyState trustedAgain() {
+    public PolicyState resumed() {
         return climbs()
-                ? remembering(climb().trustedAgain())
-                : remembering(remembered().trustedAgain());
+                ? withMemory(climb().resumed())
+                : withMemory(remembered().resumed());
     }
 
     /** After what everybody had was taken back. */
     public PolicyState rolledBack(String key, Setting value, Setting from, long nowMillis) {
         return climbs()
-                ? remembering(climb().rolledBack(key, value, from, nowMillis))
-                : remembering(remembered().rolledBack(value, from, nowMillis));
+                ? withMemory(climb().rolledBack(key, value, from, nowMillis))
+                : withMemory(remembered().rolledBack(value, from, nowMillis));
     }
 
     /** After a person declined a value. */
-    public PolicyState barred(String key, Setting value, Setting from, long nowMillis) {
-        if (climbs()) return remembering(climb().barred(key, value, from, nowMillis));
+    public PolicyState withBlockedValue(String key, Setting value, Setting from, long nowMillis) {
+        if (climbs()) return withMemory(climb().withBlockedValue(key, value, from, nowMillis));
         Memory now = remembered();
-        return remembering(now.withGuards(now.guards().barred(value, from, nowMillis)));
+        return withMemory(now.withGuards(now.guards().withBlockedValue(value, from, nowMillis)));
     }
 
     /** After a decision. */
@@ -181,15 +181,15 @@ public record PolicyState(
                 entry.said());
     }
 
-    public PolicyState remembering(Memory now) {
-        return remembering(packed(now));
+    public PolicyState withMemory(Memory now) {
+        return withMemory(packed(now));
     }
 
-    public PolicyState remembering(ClimbMemory now) {
-        return remembering(packed(now));
+    public PolicyState withMemory(ClimbMemory now) {
+        return withMemory(packed(now));
     }
 
-    private PolicyState remembering(String now) {
+    private PolicyState withMemory(String now) {
         return new PolicyState(number, atMillis, now, expected, lastGood, wish, verifying, moving, asked, last);
     }
 
@@ -197,7 +197,7 @@ public record PolicyState(
         return new PolicyState(number, atMillis, memory, value, lastGood, wish, verifying, moving, asked, last);
     }
 
-    public PolicyState good(String value) {
+    public PolicyState withLastGood(String value) {
         return new PolicyState(number, atMillis, memory, expected, value, wish, verifying, moving, asked, last);
     }
 

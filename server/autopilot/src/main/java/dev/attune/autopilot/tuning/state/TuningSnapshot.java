@@ -121,7 +121,7 @@ public final class TuningSnapshot {
     }
 
     /** That nobody has switched off, held or pinned anything meanwhile. */
-    public List<Compare> stillFree(PolicyId policy, String key) {
+    public List<Compare> requireNoNewOverride(PolicyId policy, String key) {
         List<Compare> compares = new ArrayList<>();
         for (Bytes each : switches(policy)) compares.add(unchanged(each));
         compares.add(unchanged(TuneKeys.pause(policy)));

@@ -174,7 +174,7 @@ class ClimbIterationTest {
         ClimbMemory ended =
                 new ClimbMemory(was.search(), was.caution(), was.guards(), Long.MAX_VALUE, was.trials(), was.tripped());
         Operation put = Operation.Put.of(
-                TuneKeys.state(ClimbFixture.POOL), state.remembering(ended).encode());
+                TuneKeys.state(ClimbFixture.POOL), state.withMemory(ended).encode());
         bed.bed.reads.run(new Operation.Txn(List.of(), List.of(put), List.of()));
 
         TuningHost next = bed.bed.host(2);
@@ -198,7 +198,7 @@ class ClimbIterationTest {
         assertThat(bed.sentences())
                 .anyMatch(each -> each.contains("undoes it at once, as judged: p95: worse by more than the margin"));
         PolicyState.Moving next = bed.untilTrial(host);
-        assertThat(Integer.parseInt(next.to())).as("what hurt is barred").isLessThan(39);
+        assertThat(Integer.parseInt(next.to())).as("what hurt is blocked").isLessThan(39);
     }
 
     @Test

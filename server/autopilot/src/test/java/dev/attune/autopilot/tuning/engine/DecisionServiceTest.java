@@ -136,7 +136,7 @@ class DecisionServiceTest {
         assertThatThrownBy(() -> bed.commands.revert(TuningFixture.by("ben"), TuningFixture.QUEUE, first, ""))
                 .hasMessageContaining("queue.size is 256 by now");
         bed.steps(host, 8);
-        assertThat(bed.value()).as("barred").isEqualTo("256");
+        assertThat(bed.value()).as("blocked").isEqualTo("256");
 
         PolicyState state = bed.state(TuningFixture.QUEUE);
         assertThat(state.remembered().tripped()).isEmpty();
@@ -160,7 +160,7 @@ class DecisionServiceTest {
                 List.of(),
                 List.of(Operation.Put.of(
                         TuneKeys.state(TuningFixture.QUEUE),
-                        state.remembering(tripped).encode())),
+                        state.withMemory(tripped).encode())),
                 List.of()));
 
         bed.holds.resume(TuningFixture.by("ana"), TuningFixture.QUEUE);

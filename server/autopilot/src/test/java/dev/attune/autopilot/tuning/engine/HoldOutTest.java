@@ -118,7 +118,7 @@ class HoldOutTest {
     }
 
     @Test
-    void aChangeThatIsWorseThanWhatWasKept_isTakenBackAndBarred() {
+    void aChangeThatIsWorseThanWhatWasKept_isTakenBackAndBlocked() {
         fleet(5);
         bed.put(TuningFixture.POLICIES, POLICY);
         PolicyState.Moving moving = moving();

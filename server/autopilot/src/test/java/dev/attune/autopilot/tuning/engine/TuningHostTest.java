@@ -285,7 +285,7 @@ class TuningHostTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aChangeAfterWhichAGuardBreaks_isTakenBackAndBarred(boolean critical) {
+    void aChangeAfterWhichAGuardBreaks_isTakenBackAndBlocked(boolean critical) {
         policy(TuningFixture.POLICY.replace("critical: true", "critical: " + critical));
         bed.signals.level("heap", 0.9);
         bed.steps(host, 6);

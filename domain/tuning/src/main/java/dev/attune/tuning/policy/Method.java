@@ -15,7 +15,7 @@ public sealed interface Method {
      * @param proxy what the key bounds from above and the metric follows; null when the metric follows the key itself
      * @param throughput completed work per second; null unless the key is the size of a pool
      * @param helps the value of the field {@code helps}: 1 for higher, -1 for lower, 0 if it is absent
-     * @param reclaims the value of the field {@code reclaim}
+     * @param reclaims whether the key may pass its declared value while the goal is met
      * @param preset whether a preset states the goal
      */
     record ByGoal(

@@ -50,7 +50,7 @@ public record Tick(
     public static final String CEILING = "ceiling";
 
     /** The signal with the value that people released; if it is absent, that is the current value. */
-    public static final String DECLARED = "declared";
+    public static final String DECLARED = "valueDeclared";
 
     public Tick {
         if (nowMillis < 0 || elapsedMillis < 0)

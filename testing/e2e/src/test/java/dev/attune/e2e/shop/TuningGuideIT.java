@@ -147,10 +147,10 @@ final class TuningGuideIT {
         assertThat(shop.cli().ok("", "tune", "list", "prod")).contains("off: prod, by", "incident");
 
         shop.cli().ok("", "file", "delete", "prod/shop/pool.policy");
-        assertThat(shop.cli()
-                        .run("", "tune", "suggest", ShopDeployment.APPLICATION, "--save")
-                        .text())
-                .contains("released prod/shop/pool.policy");
+        shop.await("the suggestion is saved", () -> shop.cli()
+                .run("", "tune", "suggest", ShopDeployment.APPLICATION, "--save")
+                .text()
+                .contains("released prod/shop/pool.policy"));
     }
 
     private void reactToErrors(ShopDeployment shop) throws Exception {

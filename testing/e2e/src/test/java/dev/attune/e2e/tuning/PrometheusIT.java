@@ -230,7 +230,7 @@ final class PrometheusIT {
         Files.writeString(
                 directory.resolve("alertmanager.yml"),
                 """
-                route: {receiver: attune, group_wait: 0s, group_interval: 1s, routes: [{receiver: nobody, matchers: [alertname=Unrouted]}]}
+                route: {receiver: attune, group_wait: 0s, group_interval: 1s, routes: [{receiver: nobody, matchers: [alertname=Unrouted]}, {receiver: nobody, matchers: [app=billing]}]}
                 receivers:
                   - name: nobody
                   - name: attune

@@ -1923,6 +1923,12 @@ export interface components {
             /** Format: int32 */
             removed: number;
         };
+        RevokedAccess: {
+            /** @description Whether a local user was deleted. */
+            localUser: boolean;
+            /** @description The revoked tokens and logins. */
+            tokens: components["schemas"]["TokenInfo"][];
+        };
         RolloutInfo: {
             /** Format: int64 */
             number: number;
@@ -2372,6 +2378,41 @@ export interface components {
             /** @description Required: the id of a member. */
             to?: string;
         };
+        TrustRuleInfo: {
+            name: string;
+            issuer: string;
+            keysUrl?: string;
+            audience: string;
+            subject: string;
+            claims: {
+                [key: string]: string;
+            };
+            keys?: components["schemas"]["KeyGrantInfo"][];
+            grants: components["schemas"]["GrantInfo"][];
+            groups: string[];
+        };
+        TrustRuleList: {
+            rules: components["schemas"]["TrustRuleInfo"][];
+        };
+        TrustRuleRequest: {
+            /** @description Required: the issuer's URL, or kubernetes. */
+            issuer?: string;
+            /** @description The address of the issuer's keys; discovered if absent. */
+            keysUrl?: string;
+            /** @description CA certificates in PEM for fetching the keys. */
+            ca?: string;
+            /** @description attune if absent. */
+            audience?: string;
+            /** @description Required: a pattern with * and placeholders such as {app}. */
+            subject?: string;
+            /** @description Patterns for further claims. */
+            claims?: {
+                [key: string]: string;
+            };
+            grants?: components["schemas"]["GrantRequest"][];
+            keys?: components["schemas"]["KeyGrantRequest"][];
+            groups?: string[];
+        };
         TunedValue: {
             key: string;
             /** @description The value that people released. */
@@ -2485,6 +2526,8 @@ export interface components {
             keys?: components["schemas"]["KeyGrantInfo"][];
             grants: components["schemas"]["GrantInfo"][];
             groups: string[];
+            /** @description local, ldap or oidc. */
+            source?: string;
         };
         UserList: {
             users: components["schemas"]["UserInfo"][];
@@ -2508,6 +2551,10 @@ export interface components {
         ValidChange: {
             paths: string[];
             rolloutPolicy: string;
+        };
+        VoteResponse: {
+            outcome: string;
+            summary: string;
         };
         WithdrawnChanges: {
             withdrawn: string[];
@@ -2735,6 +2782,7 @@ export type QueryResponseReading = components['schemas']['QueryResponseReading']
 export type ReleaseList = components['schemas']['ReleaseList'];
 export type ReleaseListEntry = components['schemas']['ReleaseListEntry'];
 export type RetentionResponse = components['schemas']['RetentionResponse'];
+export type RevokedAccess = components['schemas']['RevokedAccess'];
 export type RolloutInfo = components['schemas']['RolloutInfo'];
 export type RolloutInfoMove = components['schemas']['RolloutInfoMove'];
 export type RolloutInfoRestart = components['schemas']['RolloutInfoRestart'];
@@ -2779,6 +2827,9 @@ export type TokenInfo = components['schemas']['TokenInfo'];
 export type TokenList = components['schemas']['TokenList'];
 export type TokenRequest = components['schemas']['TokenRequest'];
 export type TransferRequest = components['schemas']['TransferRequest'];
+export type TrustRuleInfo = components['schemas']['TrustRuleInfo'];
+export type TrustRuleList = components['schemas']['TrustRuleList'];
+export type TrustRuleRequest = components['schemas']['TrustRuleRequest'];
 export type TunedValue = components['schemas']['TunedValue'];
 export type TxnRequest = components['schemas']['TxnRequest'];
 export type TxnRequestCondition = components['schemas']['TxnRequestCondition'];
@@ -2799,6 +2850,7 @@ export type UserList = components['schemas']['UserList'];
 export type UserPassword = components['schemas']['UserPassword'];
 export type UserRequest = components['schemas']['UserRequest'];
 export type ValidChange = components['schemas']['ValidChange'];
+export type VoteResponse = components['schemas']['VoteResponse'];
 export type WithdrawnChanges = components['schemas']['WithdrawnChanges'];
 export type $defs = Record<string, never>;
 export type operations = Record<string, never>;

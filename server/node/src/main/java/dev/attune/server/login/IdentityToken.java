@@ -11,7 +11,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.attune.http.IdentityTokenException;
 import dev.attune.services.auth.TrustRule;
-import dev.attune.services.auth.Workload;
+import dev.attune.services.auth.VerifiedWorkload;
 import java.security.Key;
 import java.text.ParseException;
 import java.time.Duration;
@@ -62,7 +62,7 @@ record IdentityToken(SignedJWT jwt, JWTClaimsSet claims) {
     }
 
     /** Returns the holder if the token is valid at this time. */
-    Workload toWorkload(Instant now) {
+    VerifiedWorkload toWorkload(Instant now) {
         if (claims.getExpirationTime() == null || claims.getSubject() == null)
             throw new IdentityTokenException("has no expiry time or no subject");
         Instant expiry = claims.getExpirationTime().toInstant();
@@ -73,7 +73,7 @@ record IdentityToken(SignedJWT jwt, JWTClaimsSet claims) {
                 && claims.getNotBeforeTime().toInstant().isAfter(now.plus(CLOCK_SKEW)))
             throw new IdentityTokenException(
                     "is not valid before " + claims.getNotBeforeTime().toInstant());
-        return new Workload(
+        return new VerifiedWorkload(
                 claims.getIssuer(),
                 claims.getSubject(),
                 claims.getAudience(),

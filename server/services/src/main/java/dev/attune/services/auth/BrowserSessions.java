@@ -206,7 +206,7 @@ public final class BrowserSessions {
 
     private static void requireToken(Principal caller) {
         caller.require(Permission.KNOWN);
-        if (Workload.isWorkload(caller))
+        if (VerifiedWorkload.isWorkload(caller))
             throw new AttuneException(ErrorCode.PERMISSION_DENIED, "An identity token cannot open the console.");
         if (isSession(caller))
             throw new AttuneException(

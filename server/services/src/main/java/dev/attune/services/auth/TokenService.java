@@ -133,7 +133,8 @@ public final class TokenService implements Authorizer {
      *
      * @param revision the store's revision at which the rules were read
      */
-    public CompletableFuture<Principal> admit(Workload workload, Map<String, TrustRule> rulesOfIssuer, long revision) {
+    public CompletableFuture<Principal> admit(
+            VerifiedWorkload workload, Map<String, TrustRule> rulesOfIssuer, long revision) {
         Map<String, Scope> scopes = workload.match(rulesOfIssuer);
         limiter.admit(workload.id());
         List<String> sources = new ArrayList<>();

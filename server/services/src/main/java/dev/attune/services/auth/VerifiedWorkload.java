@@ -15,7 +15,7 @@ import java.util.TreeSet;
  *
  * @param claims all claims, including the subject
  */
-public record Workload(
+public record VerifiedWorkload(
         String issuer, String subject, List<String> audiences, long expiresMillis, Map<String, Object> claims) {
     // No id of a stored token starts with this.
     private static final String ID_PREFIX = "w";

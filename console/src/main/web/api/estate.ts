@@ -9,6 +9,16 @@ export interface Environment {
   applications: string[];
   /** How many others must approve a change. */
   approvals: number;
+  /** The applications that need another number. */
+  applicationApprovals?: Record<string, number>;
+}
+
+/** Returns how many approvals a change of these files needs. */
+export function countApprovals(environment: Environment | undefined, files: { application: string }[]): number {
+  return files.reduce((most, { application }) => {
+    const rules = environment?.applicationApprovals ?? {};
+    return Math.max(most, (Object.hasOwn(rules, application) ? rules[application] : environment?.approvals) ?? 0);
+  }, 0);
 }
 
 /** A release that instances do not use. */

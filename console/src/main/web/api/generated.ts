@@ -179,6 +179,8 @@ export interface components {
             edits: components["schemas"]["ChangeInfoEdit"][];
             /** @description Present when one change is read. */
             digest?: string;
+            /** @description True if it conflicts with a newer release; otherwise absent. */
+            outdated?: boolean;
         };
         ChangeInfo: {
             id: string;
@@ -192,6 +194,8 @@ export interface components {
             edits: components["schemas"]["ChangeInfoEdit"][];
             /** @description Present when one change is read. */
             digest?: string;
+            /** @description True if it conflicts with a newer release; otherwise absent. */
+            outdated?: boolean;
         };
         ChangeInfoEdit: {
             application: string;
@@ -586,6 +590,8 @@ export interface components {
             base?: number;
             settings?: components["schemas"]["DesiredSettings"];
             deleteSecrets?: string[];
+            undoEmergency?: string[];
+            omitSecrets?: boolean;
         };
         DesiredSettings: {
             public?: boolean;
@@ -740,6 +746,10 @@ export interface components {
             voteSeconds?: number;
             /** @description The tuning policies, as application/name, that may turn their flag off past approvals and freezes. */
             emergencyPolicies?: string[];
+            /** @description The approvals of the applications that need another number. Absent to keep them. */
+            applicationApprovals?: {
+                [key: string]: number;
+            };
         };
         EnvironmentSettingsRequestFreeze: {
             from?: string;
@@ -775,6 +785,10 @@ export interface components {
             voteSeconds?: number;
             /** @description The tuning policies, as application/name, that may turn their flag off past approvals and freezes. */
             emergencyPolicies?: string[];
+            /** @description The approvals of the applications that need another number. */
+            applicationApprovals?: {
+                [key: string]: number;
+            };
         };
         EnvironmentSettingsResponseFreeze: {
             from: string;
@@ -813,6 +827,7 @@ export interface components {
             before?: string;
             after?: string;
             problem?: string;
+            warnings?: string[];
         };
         FileList: {
             /** Format: int64 */
@@ -910,6 +925,14 @@ export interface components {
             format?: string;
             /** @description Patterns of the keys that a promotion leaves alone. */
             environmentKeys?: string[];
+        };
+        FileSource: {
+            /** @description The source that applies the file; absent for none. */
+            source?: string;
+            /** @description The path of the file in that source. */
+            origin?: string;
+            /** @description The keys with an emergency release that apply and promote do not undo. */
+            emergencyKeys: string[];
         };
         FlagPreviewRequest: {
             /** @description The content of flags.json. */
@@ -1017,12 +1040,16 @@ export interface components {
             /** @description The environment that the files were exported from; this one if absent. */
             from?: string;
             files?: components["schemas"]["ImportCheckRequestEntry"][];
+            /** @description Leaves out the values of another environment's secrets. They keep the values of this one, or are empty. */
+            omitSecrets?: boolean;
         };
         ImportCheckRequestEntry: {
             application?: string;
             cluster?: string;
             file?: string;
             base64?: string;
+            /** @description Patterns of the keys that are not taken from another environment. */
+            environmentKeys?: string[];
         };
         ImportCheckResponse: {
             files: components["schemas"]["ImportCheckResponseEntry"][];
@@ -1043,6 +1070,8 @@ export interface components {
             problem?: string;
             tuned?: components["schemas"]["TunedValue"][];
             settings: components["schemas"]["FileSettingsResponse"];
+            /** @description The secrets that are left empty. */
+            unsetSecrets?: string[];
         };
         InstanceInfo: {
             id: string;
@@ -1532,6 +1561,9 @@ export interface components {
             /** Format: int32 */
             approvals: number;
             applications: string[];
+            applicationApprovals: {
+                [key: string]: number;
+            };
         };
         OverviewResponseOpenChange: {
             environment: string;
@@ -1546,6 +1578,8 @@ export interface components {
             edits: components["schemas"]["ChangeInfoEdit"][];
             /** @description Present when one change is read. */
             digest?: string;
+            /** @description True if it conflicts with a newer release; otherwise absent. */
+            outdated?: boolean;
         };
         OverviewResponseRejectedRelease: {
             environment: string;
@@ -1787,6 +1821,10 @@ export interface components {
             digest?: string;
             /** @description Releases by a rollout with this strategy. It names no files. */
             rollout?: components["schemas"]["StartRolloutRequest"];
+            /** @description Also copies the values of the secrets that keys does not name. */
+            copySecrets?: boolean;
+            /** @description The keys whose emergency release may be undone; * for all. */
+            undoEmergency?: string[];
         };
         PromoteResponse: {
             /** @description unchanged, planned, draft, pending-approval, approved, rollout-started or released. */
@@ -1796,6 +1834,8 @@ export interface components {
             /** Format: int64 */
             rollout?: number;
             files: components["schemas"]["PromoteResponseFile"][];
+            /** @description The earlier requests of this promotion that were closed. */
+            withdrawn?: string[];
         };
         PromoteResponseFile: {
             application: string;
@@ -1813,6 +1853,8 @@ export interface components {
             text?: string;
             /** @description Present if the content is not UTF-8. */
             base64?: string;
+            /** @description Secrets that are copied or left empty, and undone emergency releases. */
+            warnings?: string[];
         };
         PublishResponse: {
             /** @description False if the content was already current. */
@@ -1901,6 +1943,8 @@ export interface components {
             outcome?: string;
             /** @description The canary rule that serves this release. */
             rule?: string;
+            /** @description True for an emergency release; otherwise absent. */
+            emergency?: boolean;
             /** Format: int64 */
             release: number;
             kind: string;
@@ -2150,15 +2194,17 @@ export interface components {
             releasable: boolean;
         };
         SourceChangeRequest: {
-            from?: string | null;
+            from?: string;
             message: string;
             release: boolean;
             retry: boolean;
             files: components["schemas"]["DesiredFile"][];
+            rollout?: components["schemas"]["StartRolloutRequest"];
         };
         SourceState: {
             files: components["schemas"]["ManagedPath"][];
             changes: string[];
+            emergencies?: string[] | null;
         };
         SourceUpdate: {
             adopt: components["schemas"]["ManagedPath"][];
@@ -2342,6 +2388,8 @@ export interface components {
             decision?: number;
             /** @description When a promoted canary release was written. The entry has the time of the promotion. */
             canarySince?: string;
+            /** @description True for an emergency release; otherwise absent. */
+            emergency?: boolean;
         };
         TokenInfo: {
             id: string;
@@ -2666,6 +2714,7 @@ export type FileProblem = components['schemas']['FileProblem'];
 export type FileResponse = components['schemas']['FileResponse'];
 export type FileSettingsRequest = components['schemas']['FileSettingsRequest'];
 export type FileSettingsResponse = components['schemas']['FileSettingsResponse'];
+export type FileSource = components['schemas']['FileSource'];
 export type FlagPreviewRequest = components['schemas']['FlagPreviewRequest'];
 export type FlagPreviewResponse = components['schemas']['FlagPreviewResponse'];
 export type GrantInfo = components['schemas']['GrantInfo'];

@@ -34,11 +34,15 @@ export interface RequestOptions {
   body?: unknown;
   /** The release that is edited: a newer one is a conflict. */
   ifMatch?: number;
+  /** Whether an existing file is a conflict. */
+  createOnly?: boolean;
   signal?: AbortSignal;
   /** Who asks, where the session does not say it. */
   token?: string;
   /** Returns the response as a `Uint8Array` instead of parsing it. */
   raw?: boolean;
+  /** Receives the warnings of a successful response. */
+  onWarning?: (warning: string) => void;
 }
 
 /** A path of the API, each value in it encoded. */
@@ -96,6 +100,7 @@ export async function readIfExists<T>(path: string, options?: RequestOptions): P
 export async function call<T>(method: string, path: string, options: RequestOptions = {}): Promise<T> {
   const headers: Record<string, string> = { Accept: options.raw ? "*/*" : "application/json" };
   if (options.ifMatch) headers["If-Match"] = `"${options.ifMatch}"`;
+  if (options.createOnly) headers["If-None-Match"] = "*";
   if (options.token) headers["Authorization"] = `Bearer ${options.token}`;
   const text = typeof options.body === "string" || options.body instanceof Uint8Array;
   if (options.body !== undefined) headers["Content-Type"] = text ? "text/plain; charset=utf-8" : "application/json";
@@ -113,6 +118,8 @@ export async function call<T>(method: string, path: string, options: RequestOpti
   }
 
   if (!answer.ok) throw await problem(answer);
+  const warning = answer.headers.get("Attune-Warning");
+  if (warning) options.onWarning?.(warning);
   if (options.raw) return new Uint8Array(await answer.arrayBuffer()) as T;
   const body = await answer.text();
   const rollout = answer.headers.get("Attune-Rollout");

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { ensureApplications } from "../api/catalog";
 import { useEnvironment } from "../api/estate";
-import { fileLabel, readCurrentRelease } from "../api/files";
+import { NO_FILE, fileLabel, readCurrentRelease, readVersion } from "../api/files";
 import { invalidInput } from "../api/http";
 import { checkPermission } from "../api/rights";
 import type { Coordinate } from "../api/types";
@@ -11,6 +11,7 @@ import { FormValues } from "../ui/form";
 import { t } from "../i18n/words";
 import { useEnvironmentNames } from "./environment";
 import { at, go } from "./here";
+import { openDrafts } from "../release/drafts";
 
 /** The attributes of a field for a name. The server has the complete rules. */
 export function nameRules() {
@@ -77,7 +78,14 @@ export function NewFileDialog({ title, initial }: { title: string; initial: Part
     const file = toCoordinate(values, values.text("cluster"), values.text("file"));
     if (await readCurrentRelease(file)) throw invalidInput(t.alreadyExists(fileLabel(file)));
     await ensureApplications(file.environment, [file.application], () => readDetails(values));
-    go(at.file(file));
+    // An overlay replaces the whole default file for its instances.
+    const defaults = { ...file, cluster: "default" };
+    const { release, ...content } = await readVersion(
+      defaults,
+      file.cluster === "default" ? 0 : await readCurrentRelease(defaults),
+    );
+    if (release > 0) openDrafts([{ file, base: NO_FILE, content }]);
+    else go(at.file(file));
   };
   return (
     <FormDialog title={title} action={t.openEditor} onSubmit={submit}>
@@ -90,7 +98,13 @@ export function NewFileDialog({ title, initial }: { title: string; initial: Part
           initial={initial.file ?? "application.yaml"}
           help={t.suffixHelp}
         />
-        <Field name="cluster" {...nameRules()} label={t.overlay} initial={initial.cluster ?? "default"} />
+        <Field
+          name="cluster"
+          {...nameRules()}
+          label={t.overlay}
+          initial={initial.cluster ?? "default"}
+          help={t.overlayReplaces}
+        />
       </div>
     </FormDialog>
   );

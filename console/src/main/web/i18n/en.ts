@@ -228,7 +228,7 @@ export const en = {
   strategy: "Strategy",
   followsPolicy: (name: string, stages: string) => `Follows the rollout policy “${name}”: ${stages}.`,
   strategyHelp: {
-    default: "Atomic, unless a rollout policy covers a changed key.",
+    default: "Uses the environment's strategy. By default, the instances check the release first.",
     checked: "Like Atomic, but an instance that does not respond is left out, and gets the release later.",
     atomic: "Every instance validates the release. Then all of them switch, or none does.",
     progressive: "Reaches more instances in each stage, then all. A rejection or a failed guard rolls it back.",
@@ -354,6 +354,7 @@ export const en = {
     "approval-waiting": "Approval needed",
     "change-approved": "Request approved",
     "change-rejected": "Request rejected",
+    "rules-relaxed": "Rules relaxed",
     "emergency-release": "Emergency release",
     "schedule-failed": "Schedule failed",
     "rollout-ended": "Rollout ended",
@@ -468,7 +469,7 @@ export const en = {
   // Application
   editDetails: "Owner and description",
   cloneHelp:
-    "New files get their settings too. History, canary rules and environment settings are not copied. Copying a secret requires the “read-secret” permission.",
+    "New files get their settings too. History, canary rules and environment settings are not copied. Copying the value of a secret requires the “read-secret” permission.",
   cloneEnvironment: "Clone environment",
   importHelp: "Choose several files, or one zip.",
   foreignExport: (system: string) =>
@@ -508,6 +509,23 @@ export const en = {
   cancelScheduleEffect: "The change stays approved, and waits until somebody releases it.",
   changeHasSettings:
     "This change also modifies file settings or a canary rule. Submit it again from where it was made.",
+  advanced: "Advanced",
+  released: "Released.",
+  skipVote: "Do not ask the instances first",
+  emergencyHelp: "Releases now, past approvals and freezes. The note is the reason, which is audited and announced.",
+  oldRollbackHelp: "This undoes more than the last release, so it needs approval.",
+  rollbackChangesSecret: (file: string) => `This rollback changes a secret of ${file}.`,
+  closeRequest: "Close request",
+  closeRequestEffect: "The request is closed, and nothing is released.",
+  fedBySource: (source: string, path: string) =>
+    `A pipeline applies this file from ${path} in ${source}. Its next run overwrites edits that are made here.`,
+  emergencyKept: (keys: string) =>
+    `An emergency release has changed ${keys}. Pipelines stop at this file until their source has the same value.`,
+  overlayReplaces: "An overlay replaces the whole default file, and starts as a copy of it.",
+  copySecrets: "Also copy the values of secrets into another environment",
+  secretsToSet: (keys: string) => `These secrets are empty until you set them: ${keys}`,
+  applicationApprovals: "Approvals by application",
+  applicationApprovalsHelp: "For example: payments=2, docs=0",
   emergencyRelease: "Emergency release",
   emergencyEffect:
     "Releases this request now, past approvals, freezes and its plan. The reason is required. It is audited and sent to the notification channels.",

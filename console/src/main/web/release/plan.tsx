@@ -60,6 +60,11 @@ export function toPlan({
   };
 }
 
+/** Returns whether the plan leaves the delivery to the environment and its rollout policies. */
+export function isDefault({ strategy, taken, restart }: Plan): boolean {
+  return strategy === "default" && taken === "refuse" && !restart;
+}
+
 /** Returns the fields of a request that starts a rollout. */
 export function toRolloutRequest(plan: Plan): RolloutRequest {
   const { strategy, planned, stages, guards, defaultGuards, inconclusive, taken } = plan;
@@ -104,14 +109,7 @@ export function PlanFields({ files, plan, onChange, policy }: Props) {
   const help = { ...t.strategyHelp, ...(plan.restart && t.strategyHelpWithRestarts) };
   return (
     <>
-      <fieldset class="stack tight">
-        <legend>{t.strategy}</legend>
-        <Segments<Plan["strategy"]>
-          label={t.strategy}
-          value={plan.strategy}
-          onChange={(strategy) => update({ strategy })}
-          options={strategies}
-        />
+      <div class="stack tight">
         {plan.strategy === "planned" ? (
           <div class="inset">
             <PlanSummary rollout={plan.planned ?? {}} />
@@ -121,12 +119,37 @@ export function PlanFields({ files, plan, onChange, policy }: Props) {
             {policy && plan.strategy === "default" ? t.followsPolicy(policy.name, policyStages) : help[plan.strategy]}
           </small>
         )}
-      </fieldset>
+        <details>
+          <summary>{t.advanced}</summary>
+          <Segments<Plan["strategy"]>
+            label={t.strategy}
+            value={plan.strategy}
+            onChange={(strategy) => update({ strategy })}
+            options={strategies}
+          />
+        </details>
+      </div>
       {plan.strategy === "progressive" && files[0] && <StageFields file={files[0]} plan={plan} update={update} />}
       {plan.strategy !== "planned" && files[0] && <RestartField file={files[0]} plan={plan} update={update} />}
+      <TimeFields plan={plan} onChange={onChange} />
+      {holder && (
+        <Select
+          label={t.lockedBy(holder.number)}
+          value={plan.taken}
+          onChange={(taken) => update({ taken })}
+          options={t.ifLocked}
+        />
+      )}
+    </>
+  );
+}
+
+export function TimeFields({ plan, onChange }: Pick<Props, "plan" | "onChange">) {
+  return (
+    <>
       <Checkbox
         checked={plan.due !== undefined}
-        onChange={() => update({ due: plan.due === undefined ? "" : undefined })}
+        onChange={() => onChange({ ...plan, due: plan.due === undefined ? "" : undefined })}
       >
         {t.releaseLater}
       </Checkbox>
@@ -136,15 +159,7 @@ export function PlanFields({ files, plan, onChange, policy }: Props) {
           type="datetime-local"
           label={`${t.time} (${zoneName()})`}
           value={plan.due}
-          onInput={(event) => update({ due: event.currentTarget.value })}
-        />
-      )}
-      {holder && (
-        <Select
-          label={t.lockedBy(holder.number)}
-          value={plan.taken}
-          onChange={(taken) => update({ taken })}
-          options={t.ifLocked}
+          onInput={(event) => onChange({ ...plan, due: event.currentTarget.value })}
         />
       )}
     </>

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import { useEnvironment } from "../api/estate";
+import { countApprovals, useEnvironment } from "../api/estate";
 import { fileLabel } from "../api/files";
 import { api, toProblem } from "../api/http";
 import { ONCE, useLive, useReading } from "../api/live";
@@ -23,6 +23,7 @@ import { checkDraft } from "./editing";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";
 import { submitDrafts } from "./submit";
+import { EmergencyField } from "./emergency";
 
 interface Props {
   drafts: Draft[];
@@ -60,8 +61,11 @@ export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup 
   );
   const files = selected.map((draft) => draft.file);
   const [shown, more] = usePortion(selected, 10);
-  const knownApprovals = useEnvironment(env)?.approvals ?? 0;
-  const approvals = checks.value?.[0]?.approvals ?? knownApprovals;
+  const [emergency, setEmergency] = useState(false);
+  const known = countApprovals(useEnvironment(env), files);
+  const required = checks.value?.reduce((most, check) => Math.max(most, check?.approvals ?? known), 0) ?? known;
+  const approvals = emergency ? 0 : required;
+  const policy = checks.value?.find((check) => check?.policy)?.policy;
 
   const outdated = selected.find((draft, i) => checks.value?.[i] && checks.value[i].current !== draft.base.release);
   const openForMerge = (draft: Draft) => {
@@ -75,11 +79,12 @@ export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup 
     // The server validates several files together on submit, because they may depend on each other.
     if (selected.length === 1 && checks.value[0]?.valid === false) return t.fixErrors;
     if (approvals > 0) return undefined;
-    const freeze = plan.due === undefined && checks.value[0]?.freeze;
+    const freeze = !emergency && plan.due === undefined && checks.value[0]?.freeze;
     return freeze ? t.frozen(freeze.reason, fully(new Date(freeze.until))) : checkPermission(files, "release");
   };
   const submit = async (values: FormValues) => {
-    const release = () => submitDrafts(env, selected, values.text("note"), plan, approvals > 0);
+    const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "policy" : "release";
+    const release = () => submitDrafts(env, selected, values.text("note"), plan, route);
     const result = await (withSetup ? withSetup(release) : release()).catch((failure: unknown) => {
       // A new list is checked again, which finds the outdated draft.
       if (toProblem(failure).code === "CONFLICT") setSelected([...selected]);
@@ -88,12 +93,13 @@ export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup 
     for (const draft of selected) if (findDraft(draft.file) === draft) discardDraft(draft.file);
     go(nextPage && approvals === 0 && plan.due === undefined ? nextPage : result);
   };
-  const action = approvals > 0 ? t.requestApproval : releaseLabel(env, plan);
+  const action = emergency ? t.emergencyRelease : approvals > 0 ? t.requestApproval : releaseLabel(env, plan);
   return (
     <FormDialog
       large
       title={t.reviewIn(env)}
       action={action}
+      danger={emergency}
       blocked={checkPermission(files, "edit") ?? findObstacle()}
       onSubmit={submit}
     >
@@ -119,14 +125,17 @@ export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup 
           ))}
         </fieldset>
       )}
-      <Field name="note" class="first" label={t.releaseNote} initial={note || revised?.message} maxLength={500} />
-
-      <PlanFields
-        files={files}
-        plan={plan}
-        onChange={setPlan}
-        policy={checks.value?.find((check) => check?.policy)?.policy}
+      <Field
+        name="note"
+        class="first"
+        required={emergency}
+        label={t.releaseNote}
+        initial={note || revised?.message}
+        maxLength={500}
       />
+
+      <EmergencyField files={files} needsApproval={required > 0} checked={emergency} onChange={setEmergency} />
+      {!emergency && <PlanFields files={files} plan={plan} onChange={setPlan} policy={policy} />}
       {approvals > 0 && (
         <ReviewerFields env={env} value={plan.reviewers} onChange={(reviewers) => setPlan({ ...plan, reviewers })} />
       )}

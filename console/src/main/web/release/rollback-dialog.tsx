@@ -1,20 +1,21 @@
-import { useEnvironment } from "../api/estate";
+import { useState } from "preact/hooks";
+import { countApprovals, useEnvironment } from "../api/estate";
 import { NO_FILE, fileLabel, filePath, readVersion } from "../api/files";
 import { api } from "../api/http";
-import { ONCE, mutate, useReading } from "../api/live";
-import { checkPermission } from "../api/rights";
-import type { Coordinate, Rollout } from "../api/types";
+import { ONCE, mutate, useLive, useReading } from "../api/live";
+import { checkPermission, type Verb } from "../api/rights";
+import type { Coordinate, Releases, Rollout } from "../api/types";
 import { ContentDiff, ReleaseDiff } from "../components/difference";
 import { at, go } from "../components/here";
 import { Card } from "../ui/card";
 import { FormDialog } from "../ui/dialog";
-import { Field } from "../ui/fields";
+import { Checkbox, Field } from "../ui/fields";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
 import { t } from "../i18n/words";
-import { DEFAULT_PLAN } from "./plan";
-import { startRollout, submitChange, toFileEdit } from "./submit";
+import { EmergencyField } from "./emergency";
+import { submitChange, toFileEdit, write } from "./submit";
 
 /** A step from the current release of a file to an earlier one. Release 0 means that the file does not exist. */
 export interface Move {
@@ -35,10 +36,14 @@ export function RollbackDialog({ moves, rollout }: Props) {
   const env = first.file.environment;
   const files = moves.map((move) => move.file);
   const deletes = moves.some((move) => move.to === 0);
-  const needsApproval = (useEnvironment(env)?.approvals ?? 0) > 0 && deletes;
-  const cannotRollOut = checkPermission(files, "edit", "release");
-  // The rollback routes need only the rollback permission. That of a single file starts no rollout.
-  const direct = !deletes && (rollout !== undefined || cannotRollOut !== undefined);
+  const single = rollout === undefined;
+  const [emergency, setEmergency] = useState(false);
+  const [immediate, setImmediate] = useState(false);
+  const previous = usePreviousRelease(first);
+  // Only undoing the last release passes approvals and freezes.
+  const gated = deletes || (single && previous !== undefined && previous !== first.to);
+  const approvals = countApprovals(useEnvironment(env), files);
+  const needsApproval = approvals > 0 && gated && !emergency;
   const title =
     moves.length > 1
       ? t.rollBack
@@ -49,48 +54,81 @@ export function RollbackDialog({ moves, rollout }: Props) {
           : t.rollBackTo(first.to);
 
   const submit = async (message: string): Promise<string> => {
-    if (direct && rollout) {
-      const started = await mutate<Rollout>("POST", api`envs/${env}/rollouts/${rollout}/rollback`, {
-        query: { message },
-      });
-      return at.rollout(env, started.number);
-    }
-    if (direct) {
-      await mutate("POST", `${filePath(first.file)}/rollback`, {
-        query: { cluster: first.file.cluster, to: first.to, message },
-        ifMatch: first.from,
-      });
-      return at.file(first.file, { tab: "instances" });
-    }
     if (needsApproval) {
       const edits = moves.map(async ({ file, from, to }) =>
         toFileEdit(file, from, to > 0 ? await readVersion(file, to) : undefined),
       );
       return at.change(env, await submitChange(env, await Promise.all(edits), message));
     }
-    const edits = moves.map(({ file, from, to }) => ({
-      ...toFileEdit(file, from),
-      ...(to > 0 ? { release: to } : { delete: true }),
-    }));
-    // The instances have not run without the file, so they vote on a plain deletion.
-    const isNewState = deletes && rollout === undefined && moves.length === 1;
-    return startRollout(env, edits, message, isNewState ? DEFAULT_PLAN : { ...DEFAULT_PLAN, strategy: "immediate" });
+    const strategy = immediate ? "immediate" : undefined;
+    if (!single) {
+      const path = api`envs/${env}/rollouts/${rollout}/rollback`;
+      return at.rollout(env, (await mutate<Rollout>("POST", path, { query: { message, strategy } })).number);
+    }
+    const { file, from, to } = first;
+    const query = { cluster: file.cluster, message, strategy, emergency: emergency || undefined };
+    if (deletes) await write("DELETE", filePath(file), { query, ifMatch: from });
+    else await write("POST", `${filePath(file)}/rollback`, { query: { ...query, to }, ifMatch: from });
+    return at.file(file, { tab: "releases" });
   };
+  const verbs: Verb[] = needsApproval ? ["edit"] : deletes ? ["edit", "release"] : ["rollback"];
   return (
     <FormDialog
       large
       danger
       title={`${title} · ${env}`}
       action={needsApproval ? t.requestApproval : title}
-      blocked={
-        direct ? checkPermission(files, "rollback") : needsApproval ? checkPermission(files, "edit") : cannotRollOut
-      }
+      blocked={checkPermission(files, ...verbs)}
       onSubmit={async (values) => go(await submit(values.text("note")))}
     >
+      {moves.slice(0, 10).map((move) => (
+        <SecretNotice {...move} />
+      ))}
       <MoveCards moves={moves} />
-      <Field name="note" label={t.releaseNote} maxLength={500} />
+      <Field name="note" label={t.releaseNote} required={emergency} maxLength={500} />
+      {needsApproval && !deletes && <Notice tone="active">{t.oldRollbackHelp}</Notice>}
+      {gated && single && (
+        <EmergencyField files={files} needsApproval={approvals > 0} checked={emergency} onChange={setEmergency} />
+      )}
+      {!needsApproval && (
+        <details>
+          <summary>{t.advanced}</summary>
+          <Checkbox checked={immediate} onChange={() => setImmediate(!immediate)}>
+            {t.skipVote}
+          </Checkbox>
+        </details>
+      )}
     </FormDialog>
   );
+}
+
+/** Returns the release that undoes the last one, once it is known. An earlier release with the same content counts too. */
+function usePreviousRelease({ file, from, to }: Move): number | undefined {
+  const releases = useLive<Releases>(`${filePath(file)}/releases`, { cluster: file.cluster, limit: 50 }, ONCE).value
+    ?.releases;
+  const previous = releases?.find(({ release, outcome = "released" }) => release !== from && outcome === "released");
+  return previous?.sha256 && previous.sha256 === releases?.find(({ release }) => release === to)?.sha256
+    ? to
+    : previous?.release;
+}
+
+/** Returns whether two texts have other encrypted values. */
+export function changesSecret(before: string, after: string): boolean {
+  const list = (text: string) => (text.match(/\{sealed:[^}]*\}/g) ?? []).sort().join();
+  return list(before) !== list(after);
+}
+
+/** Warns if a rollback changes a secret, which its diff shows only as a mask. */
+export function SecretNotice({ file, from, to }: Move) {
+  const changed = useReading(
+    `${at.file(file)} ${from} ${to}`,
+    async (signal) =>
+      from > 0 &&
+      to > 0 &&
+      changesSecret((await readVersion(file, from, signal)).text, (await readVersion(file, to, signal)).text),
+    ONCE,
+  ).value;
+  return changed ? <Notice tone="warning">{t.rollbackChangesSecret(fileLabel(file))}</Notice> : null;
 }
 
 /** The diffs of the files of a rollout or rollback. */

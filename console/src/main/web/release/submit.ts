@@ -1,15 +1,17 @@
-import { fileLabel, locate } from "../api/files";
-import { api, call, read, toProblem } from "../api/http";
+import { fileLabel, filePath, locate } from "../api/files";
+import { api, call, read, toProblem, type RequestOptions } from "../api/http";
 import { mutate } from "../api/live";
 import { currentUser } from "../api/rights";
 import type { Change, Coordinate, Rollout } from "../api/types";
 import { at } from "../components/here";
 import { changesFile } from "../components/rollouts";
-import { toContentBody, type Content, type ContentBody } from "../text/content";
+import { encodeContent, toContentBody, type Content, type ContentBody } from "../text/content";
 import { splitList } from "../ui/form";
 import { t } from "../i18n/words";
 import type { Draft } from "./drafts";
-import { DEFAULT_PLAN, requireDueTime, toRolloutRequest, type Plan } from "./plan";
+import { DEFAULT_PLAN, isDefault, requireDueTime, toRolloutRequest, type Plan } from "./plan";
+import { showToast } from "../ui/toast";
+import { localize } from "../i18n/server";
 
 /** An edit of a change request or rollout. Without content, a change request deletes the file. */
 interface FileEdit extends Omit<Coordinate, "environment">, ContentBody {
@@ -61,10 +63,7 @@ export async function submitChange(
     .filter((edit) => edit.delete && !edits.some((other) => fileLabel(other) === fileLabel(edit)))
     .map((edit) => toFileEdit(locate(env, edit), edit.base));
   const releaseAt = requireDueTime(plan);
-  const rollout =
-    releaseAt || plan.strategy !== "default" || plan.taken !== "refuse" || plan.restart
-      ? toRolloutRequest(plan)
-      : undefined;
+  const rollout = isDefault(plan) ? undefined : toRolloutRequest(plan);
   const reviewers = plan.reviewers ? splitList(plan.reviewers) : undefined;
   const body = { message: message || earlier?.message, reviewers, rollout, releaseAt, edits: [...edits, ...deletions] };
   const { id } = await (earlier?.state === "DRAFT"
@@ -80,10 +79,24 @@ export async function submitChange(
 export async function releaseChange(env: string, id: string, plan: Plan): Promise<string> {
   const path = api`envs/${env}/changes/${id}`;
   const [body, due] = [toRolloutRequest(plan), requireDueTime(plan)];
+  if (isDefault(plan)) {
+    await (due ? mutate("POST", `${path}/schedule`, { query: { at: due } }) : write("POST", `${path}/release`, {}));
+    return at.change(env, id);
+  }
   if (!due) return at.rollout(env, (await mutate<Rollout>("POST", `${path}/rollout`, { body })).number);
   await mutate("POST", `${path}/schedule/rollout`, { query: { at: due }, body });
   return at.change(env, id);
 }
+
+/** Sends a write that the instances vote on, and reports its success with the server's warnings. */
+export async function write(method: string, path: string, options: RequestOptions): Promise<void> {
+  let warning: string | undefined;
+  await mutate(method, path, { ...options, onWarning: (text) => (warning = localize(text)) });
+  showToast(t.released, warning);
+}
+
+/** What a release needs from the environment's rules. */
+export type Route = "release" | "policy" | "approval" | "emergency";
 
 /** Releases drafts together, or requests their approval. Returns the address of the result. */
 export async function submitDrafts(
@@ -91,12 +104,35 @@ export async function submitDrafts(
   drafts: Draft[],
   message: string,
   plan: Plan,
-  needsApproval: boolean,
+  route: Route,
 ): Promise<string> {
   const edits = drafts.map(({ file, base, content }) => toFileEdit(file, base.release, content));
   const revises = drafts.find((draft) => draft.change)?.change;
-  const startsNow = !needsApproval && plan.due === undefined;
-  if (startsNow && !revises) return startRollout(env, edits, message, plan);
-  const id = await submitChange(env, edits, message, plan, revises);
-  return startsNow ? releaseChange(env, id, plan) : at.change(env, id);
+  const emergency = route === "emergency";
+  const startsNow = emergency || (route !== "approval" && plan.due === undefined);
+  if (startsNow && !revises && !emergency && (route === "policy" || !isDefault(plan)))
+    return startRollout(env, edits, message, plan);
+  // A direct write cannot pass a rollout policy, which the emergency release of a request does.
+  if (startsNow && !revises && !emergency && drafts.length === 1) {
+    const { file, base, content } = drafts[0]!;
+    await write("PUT", filePath(file), {
+      query: { cluster: file.cluster, message },
+      body: encodeContent(content),
+      ifMatch: base.release,
+      createOnly: base.release === 0,
+    });
+    return at.file(file);
+  }
+  const id = await submitChange(env, edits, message, emergency ? DEFAULT_PLAN : plan, revises);
+  if (!startsNow) return at.change(env, id);
+  const path = api`envs/${env}/changes/${id}`;
+  try {
+    if (!emergency) return await releaseChange(env, id, plan);
+    await write("POST", `${path}/release`, { query: { emergency, message } });
+    return at.change(env, id);
+  } catch (failure) {
+    // The drafts stay in the dialog, so the request is of no further use. The server keeps one that is being released.
+    await call("POST", `${path}/close`).catch(() => undefined);
+    throw failure;
+  }
 }

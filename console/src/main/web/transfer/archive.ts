@@ -18,6 +18,10 @@ export interface ArchivedFile {
 export interface Archive {
   /** The environment that the secrets are encrypted for, if it is known. */
   from?: string;
+  /** Whether secrets of another environment keep their values. */
+  copySecrets?: boolean;
+  /** Whether environment-specific keys are left out, as for a clone in another environment. */
+  skipEnvironmentKeys?: boolean;
   files: ArchivedFile[];
 }
 

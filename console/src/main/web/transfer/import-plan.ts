@@ -13,6 +13,8 @@ const FILES_PER_CHECK = 100;
 const UNKNOWN_NAME = /^(environment|application) \S+ does not exist/;
 
 interface ImportedDraft extends Draft {
+  /** The secrets that are left empty. */
+  unsetSecrets?: string[];
   /** Present for a new file that brings its own settings. */
   settings?: { before: FileSettings; after: FileSettings };
 }
@@ -24,7 +26,8 @@ interface ImportPlan {
 }
 
 /** Compares the files with the environment and validates them together. Stores nothing. */
-export async function planImport(env: string, { from, files }: Archive): Promise<ImportPlan> {
+export async function planImport(env: string, archive: Archive): Promise<ImportPlan> {
+  const { files } = archive;
   const current = await listCurrentFiles(
     env,
     files.flatMap(({ application }) => application ?? []),
@@ -33,7 +36,7 @@ export async function planImport(env: string, { from, files }: Archive): Promise
   const existing = new Set(current.map(filePath));
   const results: (ImportedDraft | string)[] = [];
   for (let i = 0; i < files.length; i += FILES_PER_CHECK)
-    results.push(...(await toDrafts(env, { from, files: files.slice(i, i + FILES_PER_CHECK) }, existing)));
+    results.push(...(await toDrafts(env, { ...archive, files: files.slice(i, i + FILES_PER_CHECK) }, existing)));
   const plan = await dryRun(
     env,
     results.filter((result) => typeof result !== "string"),
@@ -44,12 +47,14 @@ export async function planImport(env: string, { from, files }: Archive): Promise
 /** Returns a draft for each file that differs, or why it is refused. The server encrypts the secrets for the target. */
 async function toDrafts(
   env: string,
-  { from, files }: Archive,
+  { from, files, copySecrets, skipEnvironmentKeys }: Archive,
   existing: Set<string>,
 ): Promise<(ImportedDraft | string)[]> {
   const body = {
     from,
-    files: files.map(({ application, cluster, file, content }) => ({
+    omitSecrets: !copySecrets,
+    files: files.map(({ application, cluster, file, content, settings }) => ({
+      environmentKeys: skipEnvironmentKeys ? settings?.environmentKeys : undefined,
       application,
       cluster,
       file,
@@ -57,18 +62,26 @@ async function toDrafts(
     })),
   };
   const checked = await call<ImportCheckResponse>("POST", api`envs/${env}/import/check`, { body });
-  const drafts = checked.files.map(async ({ state, problem, base, base64, settings: before, ...name }, i) => {
-    const { content, settings: own } = files[i]!;
-    const file = locate(env, name);
-    const settings = own && !existing.has(filePath(file)) ? { before, after: { ...before, ...own } } : undefined;
-    // This check parses by the suffix. The dry run validates a file with a declared format.
-    if (problem && (!(settings?.after ?? before).format || content.text.includes("{sealed:")))
-      return [`${fileLabel(file)}: ${localize(problem)}`];
-    if (state === "same") return [];
-    return [
-      { file, settings, base: await readVersion(file, base), content: base64 ? fromContentBody({ base64 }) : content },
-    ];
-  });
+  const drafts = checked.files.map(
+    async ({ state, problem, base, base64, unsetSecrets, settings: before, ...name }, i) => {
+      const { content, settings: own } = files[i]!;
+      const file = locate(env, name);
+      const settings = own && !existing.has(filePath(file)) ? { before, after: { ...before, ...own } } : undefined;
+      // This check parses by the suffix. The dry run validates a file with a declared format.
+      if (problem && (!(settings?.after ?? before).format || content.text.includes("{sealed:")))
+        return [`${fileLabel(file)}: ${localize(problem)}`];
+      if (state === "same") return [];
+      return [
+        {
+          file,
+          settings,
+          unsetSecrets,
+          base: await readVersion(file, base),
+          content: base64 ? fromContentBody({ base64 }) : content,
+        },
+      ];
+    },
+  );
   return (await Promise.all(drafts)).flat();
 }
 

@@ -13,6 +13,7 @@ import { ErrorNotice } from "../ui/shown";
 import { t } from "../i18n/words";
 import { exportPath, readArchive, readPickedFiles, type Archive, type ArchivedFile } from "./archive";
 import { planImport, runImport } from "./import-plan";
+import { fileLabel } from "../api/files";
 
 /** The name under which the overlays of a file share their format. */
 const sharedName = ({ application, file }: ArchivedFile) => (application ? `${application} / ${file}` : file);
@@ -60,6 +61,7 @@ export function ImportDialog({ initial }: { initial: Partial<Coordinate> }) {
         initial={{ ...initial, application: initial.application ?? applications[0] }}
         environmentOnly={applications.length > 1}
       />
+      {archive?.from && <Checkbox name="copySecrets">{t.copySecrets}</Checkbox>}
       {applications.length > 0 && <small>{t.cloneHelp}</small>}
     </FormDialog>
   );
@@ -69,7 +71,7 @@ export function ImportDialog({ initial }: { initial: Partial<Coordinate> }) {
 export function CloneDialog({ env, app }: { env: string; app?: string }) {
   const submit = async (values: FormValues) => {
     const zip = await read<Uint8Array<ArrayBuffer>>(exportPath(env, app), { raw: true });
-    await reviewImport(await readArchive(new Blob([zip])), values, async (name) => {
+    await reviewImport({ ...(await readArchive(new Blob([zip]))), skipEnvironmentKeys: true }, values, async (name) => {
       const { owner, description } = app
         ? readDetails(values)
         : await read<CatalogRequest>(api`envs/${env}/apps/${name}`);
@@ -79,6 +81,7 @@ export function CloneDialog({ env, app }: { env: string; app?: string }) {
   return (
     <FormDialog title={app ? t.clone : t.cloneEnvironment} action={t.review} onSubmit={submit}>
       <ApplicationFields initial={{ environment: app && env }} environmentOnly={!app} />
+      <Checkbox name="copySecrets">{t.copySecrets}</Checkbox>
       <small>{t.cloneHelp}</small>
     </FormDialog>
   );
@@ -89,8 +92,14 @@ async function reviewImport(archive: Archive, values: FormValues, describe: (app
   if (archive.files.length === 0) throw invalidInput(t.noFiles);
   const env = values.text("environment");
   const files = archive.files.map((file) => moveTo(values.text("application") || file.application, file));
-  const { drafts, refused } = await planImport(env, { ...archive, files });
-  const warning = refused.length > 0 ? t.notCopied(refused.join(" · ")) : undefined;
+  const { drafts, refused } = await planImport(env, { ...archive, files, copySecrets: values.has("copySecrets") });
+  const unset = drafts.flatMap(({ file, unsetSecrets = [] }) =>
+    unsetSecrets.map((key) => `${fileLabel(file)}: ${key}`),
+  );
+  const warning =
+    [refused.length > 0 && t.notCopied(refused.join(" · ")), unset.length > 0 && t.secretsToSet(unset.join(" · "))]
+      .filter(Boolean)
+      .join(" ") || undefined;
   if (drafts.length === 0) throw invalidInput(warning ?? t.noDifferences);
   openDialog(
     <ReleaseDialog

@@ -2,20 +2,24 @@ import { Notice } from "./status";
 import { Store, useStore } from "./store";
 
 const VISIBLE_MILLIS = 5_000;
-const current = new Store<{ text: string } | undefined>(undefined);
+const current = new Store<{ text: string; warning?: string } | undefined>(undefined);
 
-/** Reports a successful action for a few seconds. */
-export function showToast(text: string): void {
-  const toast = { text };
+/** Reports a successful action for a few seconds, or for longer with a warning. */
+export function showToast(text: string, warning?: string): void {
+  const toast = { text, warning };
   current.set(toast);
-  setTimeout(() => current.value === toast && current.set(undefined), VISIBLE_MILLIS);
+  setTimeout(() => current.value === toast && current.set(undefined), VISIBLE_MILLIS * (warning ? 4 : 1));
 }
 
 export function ToastHost() {
   const toast = useStore(current);
   return (
     <div class="toasts" role="status">
-      {toast && <Notice tone="done">{toast.text}</Notice>}
+      {toast && (
+        <Notice tone={toast.warning ? "warning" : "done"}>
+          {toast.text} {toast.warning}
+        </Notice>
+      )}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { api, read } from "../../api/http";
+import { api, invalidInput, read } from "../../api/http";
 import { mutate, useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { EnvironmentSettings } from "../../api/types";
@@ -31,6 +31,7 @@ export function SettingsPage({ env }: { env: string }) {
   const save = (values: FormValues) =>
     update(() => ({
       approvals: values.number("approvals"),
+      applicationApprovals: Object.fromEntries(values.list("applicationApprovals").map(parseRule)),
       keepReleases: values.number("keepReleases"),
       keepDays: values.number("keepDays"),
     }));
@@ -48,12 +49,20 @@ export function SettingsPage({ env }: { env: string }) {
   return (
     <Page title={t.environmentSettings} status={<EnvironmentName name={env} />}>
       <Shown of={settings}>
-        {({ approvals, keepReleases, keepDays, freezes }) => (
+        {({ approvals, applicationApprovals = {}, keepReleases, keepDays, freezes }) => (
           <>
             <Card padded title={t.approvalsAndRetention}>
               <Form action={t.save} blocked={blocked} onSubmit={save}>
                 <div class="fields">
                   <Field name="approvals" {...count} label={t.approvals} initial={approvals} help={t.approvalsHelp} />
+                  <Field
+                    name="applicationApprovals"
+                    label={t.applicationApprovals}
+                    initial={Object.entries(applicationApprovals)
+                      .map((rule) => rule.join("="))
+                      .join(", ")}
+                    help={t.applicationApprovalsHelp}
+                  />
                   <Field
                     name="keepReleases"
                     {...count}
@@ -97,6 +106,12 @@ export function SettingsPage({ env }: { env: string }) {
       </Shown>
     </Page>
   );
+}
+
+function parseRule(rule: string): [string, number] {
+  const [, application, count] = /^(\S+?)\s*=\s*(\d+)$/.exec(rule) ?? [];
+  if (!application) throw invalidInput(t.applicationApprovalsHelp);
+  return [application, Number(count)];
 }
 
 function FreezeDialog({ add }: { add: (freeze: Freeze) => Promise<void> }) {

@@ -7,7 +7,7 @@ import type { Change, ChangeDetails, Coordinate, EnvironmentSettings } from "../
 import { FreezeNotice } from "../../components/environment";
 import { at, go } from "../../components/here";
 import { openDrafts, type Draft } from "../../release/drafts";
-import { PlanFields, toPlan } from "../../release/plan";
+import { PlanFields, TimeFields, toPlan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
 import { releaseChange } from "../../release/submit";
 import { Button } from "../../ui/button";
@@ -16,6 +16,10 @@ import { showFailure } from "../../ui/dialog-state";
 import { t } from "../../i18n/words";
 import { editedContent } from "./edits";
 import { PlanSummary } from "../../release/plan-summary";
+import { countApprovals, useEnvironment } from "../../api/estate";
+import { SecretNotice } from "../../release/rollback-dialog";
+import { Field } from "../../ui/fields";
+import type { FormValues } from "../../ui/form";
 
 interface Props {
   env: string;
@@ -59,13 +63,27 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
         );
       },
     });
-  const rollBack = () =>
+  const close = () =>
     confirmAction({
-      action: t.rollBack,
+      action: t.closeRequest,
       asksReason: true,
-      effect: t.rollBackChangeEffect,
-      run: async (message) => go(at.change(env, (await step("rollback", { message })).id)),
+      effect: t.closeRequestEffect,
+      run: (message) => step("close", { message }),
     });
+  const rollBack = () => {
+    const moves = change.edits.map((edit) => ({ file: locate(env, edit), from: edit.release ?? 0, to: edit.base }));
+    const submit = async (values: FormValues) =>
+      go(at.change(env, (await step("rollback", { message: values.text("reason") })).id));
+    openDialog(
+      <FormDialog large danger title={t.rollBack} action={t.rollBack} onSubmit={submit}>
+        <p>{t.rollBackChangeEffect}</p>
+        {moves.slice(0, 10).map((move) => (
+          <SecretNotice {...move} />
+        ))}
+        <Field name="reason" label={t.reason} maxLength={500} />
+      </FormDialog>,
+    );
+  };
   const cancelSchedule = () =>
     confirmAction({ action: t.cancelSchedule, effect: t.cancelScheduleEffect, run: () => step("schedule") });
   const releaseInEmergency = () =>
@@ -75,9 +93,10 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
       effect: t.emergencyEffect,
       run: (message) => step("release", { emergency: "true", message }),
     });
-  // A canary rule takes no rollout, and approvals cover a requested plan.
   const rules = useLive<EnvironmentSettings>(api`envs/${env}/settings`, {}, 60).value;
-  const fixedPlan = change.edits.some((edit) => edit.canary) || Boolean(rules?.approvals && change.rollout?.strategy);
+  const needsApproval = countApprovals(useEnvironment(env), files) > 0;
+  // A canary rule takes no rollout, and an approval covers the strategy.
+  const fixedPlan = change.edits.some((edit) => edit.canary) || needsApproval;
   const release = () =>
     openDialog(
       fixedPlan ? (
@@ -86,14 +105,17 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
         <ReleaseChangeDialog env={env} change={change} files={files} />
       ),
     );
-  const restricted = Boolean(rules?.approvals || rules?.freezes.length);
+  const restricted = needsApproval || Boolean(rules?.freezes.length);
   const submitted = state === "REVIEW" || state === "APPROVED";
   return (
     <>
       {submitted && <Button label={t.withdraw} blocked={cannotEdit} onClick={withdraw} />}
-      {(submitted || state === "DRAFT") && (
-        <Button kind="danger" label={t.reject} blocked={checkPermission(files, "approve")} onClick={reject} />
-      )}
+      {(submitted || state === "DRAFT") &&
+        (author === user && checkPermission(files, "approve") ? (
+          <Button kind="danger" label={t.closeRequest} blocked={cannotEdit} onClick={close} />
+        ) : (
+          <Button kind="danger" label={t.reject} blocked={checkPermission(files, "approve")} onClick={reject} />
+        ))}
       {(submitted || state === "DRAFT") && restricted && !checkPermission(files, "release", "emergency") && (
         <Button kind="danger" label={t.emergencyRelease} onClick={releaseInEmergency} />
       )}
@@ -153,16 +175,14 @@ async function openInEditor(env: string, { id, edits }: Change): Promise<void> {
 }
 
 function ReleaseAsApprovedDialog({ env, change }: { env: string; change: ChangeDetails }) {
-  const plan = toPlan(change);
-  const submit = async () => {
-    if (change.rollout) return go(await releaseChange(env, change.id, plan));
-    await mutate("POST", api`envs/${env}/changes/${change.id}/release`);
-  };
+  const [plan, setPlan] = useState(() => toPlan(change));
+  const submit = async () => go(await releaseChange(env, change.id, plan));
   return (
     <FormDialog large title={t.releaseTo(env)} action={releaseLabel(env, plan)} onSubmit={submit}>
       <FreezeNotice env={env} />
       <p>{t.releaseApproved}</p>
-      {change.rollout && <PlanSummary rollout={change.rollout} />}
+      <PlanSummary rollout={change.rollout ?? {}} />
+      {!change.releaseAt && <TimeFields plan={plan} onChange={setPlan} />}
     </FormDialog>
   );
 }

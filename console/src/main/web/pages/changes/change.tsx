@@ -1,6 +1,6 @@
 import type { GuardReadiness } from "../../api/generated";
 import { useLayoutEffect, useState } from "preact/hooks";
-import { useEnvironment } from "../../api/estate";
+import { countApprovals, useEnvironment } from "../../api/estate";
 import { fileLabel, filePath, locate, readVersion } from "../../api/files";
 import { api, withQuery } from "../../api/http";
 import { ONCE, useLive, useReading } from "../../api/live";
@@ -11,7 +11,7 @@ import { ContentDiff } from "../../components/difference";
 import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
 import { PlanSummary } from "../../release/plan-summary";
-import { DeletionNotice } from "../../release/rollback-dialog";
+import { DeletionNotice, changesSecret } from "../../release/rollback-dialog";
 import { Button } from "../../ui/button";
 import { Card, Stat } from "../../ui/card";
 import { Checkbox } from "../../ui/fields";
@@ -24,7 +24,7 @@ import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 import { editedContent } from "./edits";
 import { ChangeActions } from "./actions";
-import { changeStatus } from "./changes";
+import { changeStatus, changeTitle } from "./changes";
 import { Comments } from "./comments";
 
 /** A change request: its diffs, the instances that it affects, and its approvals. */
@@ -40,13 +40,13 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
       .map(fileLabel),
   );
   const [shownEdits, moreEdits] = usePortion(change?.edits ?? [], 20);
-  const required = useEnvironment(env)?.approvals ?? 0;
+  const required = countApprovals(useEnvironment(env), change?.edits ?? []);
   // An approval names the content that was on the screen first, not what a refresh has put there since.
   const [reviewed, setReviewed] = useState<string>();
   useLayoutEffect(() => setReviewed(reviewed ?? change?.digest), [change?.digest]);
   return (
     <Page
-      title={change?.message || t.change}
+      title={(change && changeTitle(change)) || t.change}
       crumbs={[{ name: t.changes, to: at.section(env, "changes") }, { name: id }]}
       status={
         change &&
@@ -59,7 +59,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
       actions={change && <ChangeActions env={env} change={change} reviewed={reviewed} outdated={outdated.size > 0} />}
     >
       <Shown of={live}>
-        {({ state, digest, author, created, approvers, reviewers = [], due, note, edits }) => (
+        {({ state, message, digest, author, created, approvers, reviewers = [], due, note, edits }) => (
           <>
             {state === "REVIEW" && reviewed !== digest && (
               <Notice tone="warning" action={<Button label={t.reviewedAgain} onClick={() => setReviewed(digest)} />}>
@@ -80,6 +80,13 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
             ) : (
               note && <Notice tone="warning">{localize(note)}</Notice>
             )}
+            {message
+              .split("\n")
+              .slice(1)
+              .filter(Boolean)
+              .map((line) => (
+                <Notice tone="active">{line}</Notice>
+              ))}
             {due && <Notice tone="active">{t.due(fully(new Date(due)))}</Notice>}
             <div class="fields">
               <Stat label={t.author} value={author}>
@@ -131,7 +138,7 @@ function PlanCard({ env, change, open }: { env: string; change: ChangeDetails; o
       title={change.due ? t.scheduledPlan : t.requestedPlan}
       extra={releaseAt && !change.due && <Pill tone="active" label={fully(new Date(releaseAt))} />}
     >
-      <PlanSummary rollout={rollout ?? { strategy: "immediate" }} />
+      <PlanSummary rollout={rollout ?? {}} />
       {problem && (
         <Notice tone="warning">
           <strong>{t.guardsNotReady}</strong> {localize(problem)}
@@ -175,6 +182,11 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
       {outdated && <Notice tone="warning">{t.outdatedChange}</Notice>}
       <UnreachableNotices of={impact} />
       {edit.delete && <DeletionNotice />}
+      {!edit.delete &&
+        edit.base > 0 &&
+        edit.text !== undefined &&
+        base.value &&
+        changesSecret(base.value.text, edit.text) && <Notice tone="warning">{t.secretChanged}</Notice>}
       {edit.settings?.map((line) => (
         <Notice key={line} tone="warning">
           <code>{line}</code>

@@ -23,8 +23,16 @@ const TONES: Record<Change["state"], Tone> = {
   REJECTED: "failed",
 };
 
-export function changeStatus({ state, due }: Change): Status {
+export function changeStatus({ state, due, note, outdated }: Change): Status {
+  if (outdated) return { tone: "warning", label: t.outdated };
+  // The note of an approved request says why its release has failed.
+  if (state === "APPROVED" && note) return { tone: "failed", label: t.notReleased };
   return { tone: TONES[state], label: due ? t.scheduled : t.changeStates[state] };
+}
+
+/** Returns the first line of the message. A pipeline adds its commit and its warnings below. */
+export function changeTitle({ message }: Change): string {
+  return message.split("\n", 1)[0]!;
 }
 
 export function ChangesPage({ env, query }: { env: string; query: URLSearchParams }) {
@@ -59,7 +67,7 @@ export function ChangesPage({ env, query }: { env: string; query: URLSearchParam
                   {
                     title: t.change,
                     kind: "text",
-                    cell: ({ id, message }) => <a href={at.change(env, id)}>{message || id}</a>,
+                    cell: (change) => <a href={at.change(env, change.id)}>{changeTitle(change) || change.id}</a>,
                   },
                   { title: t.status, cell: (change) => <Pill {...changeStatus(change)} /> },
                   {

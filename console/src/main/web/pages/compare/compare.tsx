@@ -19,6 +19,7 @@ import { usePortion } from "../../ui/portion";
 import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
+import { localize } from "../../i18n/server";
 
 interface ComparedKey {
   key: string;
@@ -37,7 +38,7 @@ interface ComparedFile extends Omit<Coordinate, "environment"> {
 }
 
 interface Promotion {
-  files: (ContentBody & { targetRelease: number; changed: boolean; skipped: ComparedKey[] })[];
+  files: (ContentBody & { targetRelease: number; changed: boolean; skipped: ComparedKey[]; warnings?: string[] })[];
 }
 
 /** Returns the environments to compare with, starting with the one that usually precedes `env`. */
@@ -143,6 +144,8 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
       file: file.file,
       keys: ticked.length > 0 ? ticked : undefined,
       mode: "dry-run",
+      // The dialog shows the warning, and a person decides.
+      undoEmergency: ["*"],
     };
     const [planned] = (await call<Promotion>("POST", api`envs/${env}/promote`, { body })).files;
     const skipped = planned?.skipped.length ? t.notCopied(planned.skipped.map(({ key }) => key).join(", ")) : undefined;
@@ -154,7 +157,13 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
         .flatMap((key) => listOf(key) ?? [])
         .filter((list) => compared.keys.some(({ key }) => listOf(key) === list && !ticked.includes(key))),
     );
-    const warning = [skipped, partial.size > 0 && t.partOfList([...partial].join(", "))].filter(Boolean).join(" ");
+    const warning = [
+      ...(planned.warnings ?? []).map((text) => `${fileLabel(file)}: ${localize(text)}.`),
+      skipped,
+      partial.size > 0 && t.partOfList([...partial].join(", ")),
+    ]
+      .filter(Boolean)
+      .join(" ");
     openDialog(<ReleaseDialog drafts={[draft]} warning={warning} note={t.promotedFrom(from)} />);
   };
   const copyable = compared.status !== "target-only" && !compared.environmentSpecific;

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { useEnvironment } from "../../api/estate";
+import { countApprovals, useEnvironment } from "../../api/estate";
 import { fileLabel, filePath, readVersion } from "../../api/files";
 import { invalidInput, read } from "../../api/http";
 import { mutate } from "../../api/live";
@@ -50,7 +50,7 @@ export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable:
   const forbidden = checkPermission(file, "release");
 
   const needsDraft = t.canaryHelp;
-  const needsApproval = Boolean(useEnvironment(file.environment)?.approvals);
+  const needsApproval = countApprovals(useEnvironment(file.environment), [file]) > 0;
   const cannotEdit = needsApproval ? checkPermission(file, "edit") : checkPermission(file, "edit", "release");
   const send = (method: string, path: string) => (message: string) =>
     mutate(method, path, { query: { cluster: file.cluster, message } });
@@ -154,7 +154,7 @@ function RuleDialog({
   rules: CanaryRule[];
 }) {
   const [labels, setLabels] = useState(Object.entries(rule?.labels ?? {}).map(([name, value]) => ({ name, value })));
-  const needsApproval = Boolean(useEnvironment(file.environment)?.approvals);
+  const needsApproval = countApprovals(useEnvironment(file.environment), [file]) > 0;
   const submit = async (values: FormValues) => {
     const name = values.text("name");
     if (!rule && rules.some((other) => other.name === name)) throw invalidInput(t.alreadyExists(name));

@@ -24,6 +24,7 @@ import { CanaryRules } from "./canary";
 import { FileContent } from "./content";
 import { FileHistory } from "./history";
 import { FileSettingsForm } from "./settings";
+import type { FileSource } from "../../api/generated";
 
 /** A file: its content, history, instances, canary rules, overlays and settings. */
 export function FilePage({ file, query }: { file: Coordinate; query: URLSearchParams }) {
@@ -67,6 +68,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
           {t.lockedBy(rollout.number)}
         </Notice>
       )}
+      {tab === "content" && <SourceNotice file={file} />}
       {rejected && !rollout && <Notice tone="failed">{t.rejectedStillPublished}</Notice>}
       {tab === "content" && rules.length > 0 && (
         <Notice tone="active" action={<Button label={t.open} href={at.file(file, { tab: "gray" })} />}>
@@ -86,6 +88,19 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
       {tab === "overlays" && <Overlays file={file} overlays={overlays} />}
       {tab === "settings" && <FileSettingsForm file={file} />}
     </Page>
+  );
+}
+
+/** Says that a pipeline feeds the file, and which emergency values it does not overwrite. */
+function SourceNotice({ file }: { file: Coordinate }) {
+  const fed = useLive<FileSource>(`${filePath(file)}/source`, { cluster: file.cluster }, 30).value;
+  return (
+    <>
+      {fed?.source && <Notice tone="active">{t.fedBySource(fed.source, fed.origin ?? file.file)}</Notice>}
+      {fed && fed.emergencyKeys.length > 0 && (
+        <Notice tone="warning">{t.emergencyKept(fed.emergencyKeys.join(", "))}</Notice>
+      )}
+    </>
   );
 }
 

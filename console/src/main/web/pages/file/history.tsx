@@ -61,9 +61,10 @@ export function FileHistory({ file, query }: { file: Coordinate; query: URLSearc
                   {
                     title: t.releaseNote,
                     kind: "text",
-                    cell: ({ kind, message }) => (
+                    cell: ({ kind, message, emergency }) => (
                       <>
-                        <KindPill kind={kind} /> {message}
+                        {emergency && <Pill tone="warning" label={t.emergencyRelease} />} <KindPill kind={kind} />{" "}
+                        {message}
                       </>
                     ),
                   },

@@ -1,4 +1,4 @@
-import type { Estate } from "../../api/estate";
+import { countApprovals, type Estate } from "../../api/estate";
 import { describeFiles, fileLabel } from "../../api/files";
 import { withQuery } from "../../api/http";
 import { currentUser } from "../../api/rights";
@@ -14,7 +14,7 @@ import { Table } from "../../ui/table";
 import { Ago } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
-import { changeStatus } from "../changes/changes";
+import { changeStatus, changeTitle } from "../changes/changes";
 import { policyStatus } from "../policies/status";
 import { describeProgress } from "../rollout/stages";
 import type { Inventory } from "./inventory";
@@ -75,8 +75,12 @@ function listPending({ environments, rejections, changes, rollouts, policies }: 
     state === "REVIEW" &&
     reviews.some((other) => other.id === id) &&
     !approvers.includes(currentUser.value?.name ?? "");
-  const describeApprovals = ({ environment, state, approvers }: Estate["changes"][number]) => {
-    const missing = (environments.find(({ name }) => name === environment)?.approvals ?? 0) - approvers.length;
+  const describeApprovals = ({ environment, state, approvers, edits }: Estate["changes"][number]) => {
+    const missing =
+      countApprovals(
+        environments.find(({ name }) => name === environment),
+        edits,
+      ) - approvers.length;
     return state === "REVIEW" && missing > 0 ? ` · ${t.needsApprovals(missing)}` : "";
   };
   return [
@@ -92,9 +96,9 @@ function listPending({ environments, rejections, changes, rollouts, policies }: 
       ),
     })),
     ...changes.map((change) => ({
-      status: { ...changeStatus(change), ...(isMine(change) && { label: t.reviewRequested }) },
+      status: { ...changeStatus(change), ...(isMine(change) && !change.outdated && { label: t.reviewRequested }) },
       env: change.environment,
-      subject: change.message || t.change,
+      subject: changeTitle(change) || t.change,
       detail: describeFiles(change.edits) + describeApprovals(change),
       time: change.created,
       action: t.review,

@@ -80,6 +80,7 @@ export function ApplicationTimelinePage({ env, app, query }: { env: string; app:
                   kind: "text",
                   cell: (event) => (
                     <>
+                      {event.emergency && <Pill tone="warning" label={t.emergencyRelease} />}
                       {event.canarySince && <Pill tone="done" label={t.canaryPromotion} />}
                       <EventPill what={event.what} /> <OutcomePill outcome={event.outcome} /> {trimSentence(event.text)}
                       <Repeats {...event} />

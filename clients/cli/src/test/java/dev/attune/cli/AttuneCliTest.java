@@ -157,6 +157,7 @@ final class AttuneCliTest {
                         "POST /api/v1/envs/prod/apps/orders/files/app.yaml/gray/canary/promote?cluster=default",
                         "POST /api/v1/envs/prod/changes/c1/submit",
                         "POST /api/v1/envs/prod/changes/c1/rollback?message=why",
+                        "GET /api/v1/cluster/level",
                         "GET /api/v1/envs/prod/apps/orders/effective?cluster=default&dataCentre=&instance=anonymous"
                                 + "&ip=&labels=zone%3Da",
                         "GET /api/v1/envs/prod/settings",

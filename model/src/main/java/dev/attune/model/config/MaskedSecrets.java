@@ -4,6 +4,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.text.TextFile;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -61,6 +62,17 @@ public final class MaskedSecrets {
         return file.layers().isEmpty()
                 || !file.layers().get(0).text().equals(file.text())
                 || file.layers().stream().anyMatch(layer -> !layer.replaced().isEmpty());
+    }
+
+    /** Returns the secrets that a file with layers has in plaintext, with their placeholders escaped. */
+    public static List<String> listPlaintexts(FileContent file) {
+        return file.layers().stream()
+                .flatMap(layer -> layer.replaced().entrySet().stream())
+                .filter(each -> each.getKey().startsWith("{sealed:")
+                        && !each.getValue().isEmpty()
+                        && !each.getValue().equals(MASK))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     private static boolean hasMask(Map<String, String> values) {

@@ -22,6 +22,11 @@ public final class LevelLookup implements Supplier<CompatibilityLevel> {
         return level;
     }
 
+    /** Returns whether the cluster has a behavior. */
+    public boolean enables(CompatibilityLevel.Behavior behavior) {
+        return get().enables(behavior);
+    }
+
     private CompatibilityLevel request() {
         try {
             return new CompatibilityLevel(client.get()

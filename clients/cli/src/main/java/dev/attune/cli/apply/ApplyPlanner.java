@@ -13,11 +13,13 @@ import dev.attune.api.apply.ManagedPath;
 import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.ValidChange;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.output.Progress;
 import dev.attune.cli.output.Terminal;
 import dev.attune.config.edit.TypoFinder;
 import dev.attune.config.format.Format;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,6 +52,9 @@ public final class ApplyPlanner {
     private final List<ManagedPath> adopt = new ArrayList<>();
     private final List<String> forget = new ArrayList<>();
     private List<String> deleteSecrets = List.of();
+    private List<String> undoEmergency = List.of();
+    private Set<String> emergencies = Set.of();
+    private boolean copySecrets;
     private int unchanged;
     private int releasing;
 
@@ -77,6 +82,18 @@ public final class ApplyPlanner {
         return this;
     }
 
+    /** Lets the source undo the emergency releases of these keys. */
+    public ApplyPlanner undoEmergency(List<String> keys) {
+        undoEmergency = List.copyOf(keys);
+        return this;
+    }
+
+    /** Decides whether an export of another environment brings the values of its secrets. */
+    public ApplyPlanner copySecrets(boolean copy) {
+        copySecrets = copy;
+        return this;
+    }
+
     /** Also deletes these files, whichever source manages them. Fails unless the given releases are current. */
     public ApplyPlanner delete(Map<Coordinate, Long> releases) {
         compare(releases.entrySet().stream()
@@ -90,14 +107,21 @@ public final class ApplyPlanner {
     /** @param release whether the plan is about to be carried out */
     public ApplyPlan plan(PruneRule prune, boolean release) throws IOException, InterruptedException {
         SourceState state = source.read();
+        emergencies = Set.copyOf(ApiValues.orEmpty(state.emergencies()));
+        boolean omitSecrets = from != null
+                && !from.equals(source.environment())
+                && !copySecrets
+                && new LevelLookup(source::client).enables(CompatibilityLevel.Behavior.SECRETS_STAY);
         Map<String, ManagedPath> absent = new LinkedHashMap<>();
         state.files().forEach(each -> absent.put(each.path(), each));
-        for (PlannedFile each :
-                compare(imported.files().entrySet().stream().map(this::describe).toList())) {
+        for (PlannedFile each : compare(imported.files().entrySet().stream()
+                .map(file -> describe(file, omitSecrets))
+                .toList())) {
             ManagedPath managed = new ManagedPath(
                     each.path(), Objects.requireNonNull(each.desired().origin()));
-            if (!managed.equals(absent.remove(each.path())) && each.drift().kind() == DriftState.SAME)
-                adopt.add(managed);
+            // Adopting a file also tells the server that the source has caught up with an emergency release.
+            boolean known = managed.equals(absent.remove(each.path())) && !emergencies.contains(each.path());
+            if (!known && each.drift().kind() == DriftState.SAME) adopt.add(managed);
             String other = each.drift().source();
             if (!other.isEmpty() && !other.equals(source.name()))
                 notes.add("Files of source " + other + " move to source " + source.name()
@@ -120,7 +144,7 @@ public final class ApplyPlanner {
                 new SourceUpdate(adopt, forget, state.changes()));
     }
 
-    private DesiredFile describe(Map.Entry<Coordinate, byte[]> file) {
+    private DesiredFile describe(Map.Entry<Coordinate, byte[]> file, boolean omitSecrets) {
         String path = PlannedFile.pathOf(file.getKey());
         DesiredSettings settings = imported.settings() == null
                 ? null
@@ -131,7 +155,9 @@ public final class ApplyPlanner {
                 Base64.getEncoder().encodeToString(file.getValue()),
                 null,
                 settings,
-                ApiValues.emptyToNull(deleteSecrets));
+                ApiValues.emptyToNull(deleteSecrets),
+                emergencies.contains(path) ? ApiValues.emptyToNull(undoEmergency) : null,
+                omitSecrets ? true : null);
     }
 
     private static DesiredFile deletion(String path) {
@@ -164,6 +190,7 @@ public final class ApplyPlanner {
         else differing.add(file);
         if (drift.kind() != DriftState.REFUSED && drift.problem() != null)
             notes.add("warning: " + file.path() + ": " + drift.problem());
+        ApiValues.orEmpty(drift.warnings()).forEach(warning -> notes.add("warning: " + file.path() + ": " + warning));
     }
 
     private List<PlannedFile> compare(List<DesiredFile> files) {
@@ -178,13 +205,7 @@ public final class ApplyPlanner {
                     String[] names = each.path().split("/", 3);
                     compared.add(new PlannedFile(
                             new Coordinate(source.environment(), names[0], names[1], names[2]),
-                            new DesiredFile(
-                                    each.path(),
-                                    each.origin(),
-                                    each.base64(),
-                                    drift.base(),
-                                    each.settings(),
-                                    each.deleteSecrets()),
+                            each.with(drift.base(), each.settings()),
                             drift));
                 }
                 progress.at(compared.size());

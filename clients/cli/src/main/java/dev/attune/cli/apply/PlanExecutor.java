@@ -3,6 +3,7 @@ package dev.attune.cli.apply;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.output.Progress;
 import dev.attune.cli.output.Terminal;
 import dev.attune.model.AttuneException;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out plans. */
 public final class PlanExecutor {
@@ -22,6 +24,9 @@ public final class PlanExecutor {
     public interface RolloutStarter {
         /** Returns whether every change needs a rollout, and not only those that a rollout policy covers. */
         boolean isRequested();
+
+        /** Returns the rollout for the approvers to see; null for the default. */
+        @Nullable StartRolloutRequest findRequested();
 
         /** Starts the rollout of a change, and returns the change's state afterwards. */
         SourceChange start(SourceChange change) throws InterruptedException;
@@ -53,7 +58,8 @@ public final class PlanExecutor {
                             message,
                             !rollout,
                             retry,
-                            step.files().stream().map(PlannedFile::desired).toList()));
+                            step.files().stream().map(PlannedFile::desired).toList(),
+                            rollouts.findRequested()));
                     if (change.releasable()) change = rollouts.start(change);
                     blocked = rollout && !PlanResult.isReleased(change);
                 }

@@ -38,11 +38,7 @@ final class PublicFileInference {
                     || !used.contains(name)) return each;
             notes.add(name + " becomes public, because another application of the source uses it.");
             DesiredFile given = each.desired();
-            return new PlannedFile(
-                    each.file(),
-                    new DesiredFile(
-                            given.path(), given.origin(), given.base64(), given.base(), PUBLIC, given.deleteSecrets()),
-                    each.drift());
+            return new PlannedFile(each.file(), given.with(given.base(), PUBLIC), each.drift());
         });
     }
 

@@ -62,7 +62,29 @@ public final class GitBranch implements AutoCloseable {
     }
 
     /** A commit of the branch. */
-    public record Commit(String id, String author, String message) {}
+    public record Commit(String id, String author, String message) {
+        private static final int LENGTH_MAX = 500;
+
+        static Commit of(RevCommit commit) {
+            return new Commit(
+                    commit.getName(),
+                    commit.getAuthorIdent().getName(),
+                    FreeText.redact(commit.getFullMessage().strip()));
+        }
+
+        public String subject() {
+            return truncate(message.lines().findFirst().orElse(""));
+        }
+
+        /** Returns the message of a release that this commit causes. */
+        public String describe() {
+            return subject() + "\n\n" + truncate(author) + ", commit " + id;
+        }
+
+        private static String truncate(String text) {
+            return text.substring(0, Math.min(text.length(), LENGTH_MAX));
+        }
+    }
 
     /** Fetches the branch and returns its newest commit; empty if the repository has no such branch. */
     public Optional<Commit> fetch() throws IOException {
@@ -90,11 +112,7 @@ public final class GitBranch implements AutoCloseable {
     }
 
     private Commit describe(ObjectId id) throws IOException {
-        RevCommit commit = clone.parseCommit(id);
-        return new Commit(
-                commit.getName(),
-                commit.getAuthorIdent().getName(),
-                FreeText.redact(commit.getFullMessage().strip()));
+        return Commit.of(clone.parseCommit(id));
     }
 
     /** Returns the files of a commit. */

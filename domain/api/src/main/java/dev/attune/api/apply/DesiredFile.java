@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param base64 its content; null to delete the file
  * @param base the release that must be current, 0 for none; null for any
  * @param deleteSecrets the keys of the secrets that the content may lack; null for none
+ * @param undoEmergency the keys whose emergency release the content may undo; null for none
+ * @param omitSecrets whether to leave out the values of another environment's secrets
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DesiredFile(
@@ -20,7 +22,9 @@ public record DesiredFile(
         @Nullable String base64,
         @Nullable Long base,
         @Nullable DesiredSettings settings,
-        @Nullable List<String> deleteSecrets) {
+        @Nullable List<String> deleteSecrets,
+        @Nullable List<String> undoEmergency,
+        @Nullable Boolean omitSecrets) {
     /** Creates a file that deletes no secret. */
     public DesiredFile(
             String path,
@@ -28,7 +32,12 @@ public record DesiredFile(
             @Nullable String base64,
             @Nullable Long base,
             @Nullable DesiredSettings settings) {
-        this(path, origin, base64, base, settings, null);
+        this(path, origin, base64, base, settings, null, null, null);
+    }
+
+    /** Returns a copy with another base and other settings. */
+    public DesiredFile with(@Nullable Long release, @Nullable DesiredSettings wanted) {
+        return new DesiredFile(path, origin, base64, release, wanted, deleteSecrets, undoEmergency, omitSecrets);
     }
 
     public DesiredFile {

@@ -2,6 +2,7 @@ package dev.attune.api.apply;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param before the current content with masked secrets; null if it is unchanged, binary or too large for the response
  * @param after the desired content, likewise
  * @param problem why the file is refused, or else a warning for which the contents are withheld
+ * @param warnings further warnings; null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FileDrift(
@@ -22,7 +24,8 @@ public record FileDrift(
         String source,
         @Nullable String before,
         @Nullable String after,
-        @Nullable String problem) {
+        @Nullable String problem,
+        @Nullable List<String> warnings) {
     public DriftState kind() {
         return DriftState.valueOf(state);
     }

@@ -1,6 +1,11 @@
 package dev.attune.api.apply;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The files that a source manages, and the IDs of the changes that it tracks. */
-public record SourceState(List<ManagedPath> files, List<String> changes) {}
+/**
+ * The files that a source manages, and the IDs of the changes that it tracks.
+ *
+ * @param emergencies the paths of the environment's files with an emergency release that their source has not caught up with
+ */
+public record SourceState(List<ManagedPath> files, List<String> changes, @Nullable List<String> emergencies) {}

@@ -17,7 +17,8 @@ public record ChangeInfo(
         @Nullable String due,
         @Nullable String note,
         List<Edit> edits,
-        @JsonPropertyDescription("Present when one change is read.") @Nullable String digest) {
+        @JsonPropertyDescription("Present when one change is read.") @Nullable String digest,
+        @JsonPropertyDescription("True if it conflicts with a newer release; otherwise absent.") @Nullable Boolean outdated) {
     /** The edit of one file. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Edit(

@@ -18,5 +18,6 @@ public record ReleaseList(
             @JsonUnwrapped ReleaseInfo info,
             boolean gray,
             @JsonPropertyDescription("Whether the release ever became current.") @Nullable String outcome,
-            @JsonPropertyDescription("The canary rule that serves this release.") @Nullable String rule) {}
+            @JsonPropertyDescription("The canary rule that serves this release.") @Nullable String rule,
+            @JsonPropertyDescription("True for an emergency release; otherwise absent.") @Nullable Boolean emergency) {}
 }

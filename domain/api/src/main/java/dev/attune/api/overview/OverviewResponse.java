@@ -1,11 +1,14 @@
 package dev.attune.api.overview;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.tuning.PolicyInfo;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Everything that is in progress or waits for a person. */
 public record OverviewResponse(
@@ -17,7 +20,11 @@ public record OverviewResponse(
         List<RejectedRelease> rejections,
         List<RolloutInfo> latest) {
     /** An environment. */
-    public record Environment(String name, int approvals, List<String> applications) {}
+    public record Environment(
+            String name,
+            int approvals,
+            List<String> applications,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Integer> applicationApprovals) {}
 
     /** A change that waits for approval or release. */
     public record OpenChange(@JsonUnwrapped ChangeInfo info, String environment) {}

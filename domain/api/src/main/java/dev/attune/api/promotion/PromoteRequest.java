@@ -18,4 +18,6 @@ public record PromoteRequest(
         @Nullable String message,
         @JsonPropertyDescription("dry-run, draft or release (the default).") @Nullable String mode,
         @JsonPropertyDescription("The digest of a dry run. The request fails if the plan has changed.") @Nullable String digest,
-        @JsonPropertyDescription("Releases by a rollout with this strategy. It names no files.") @Nullable StartRolloutRequest rollout) {}
+        @JsonPropertyDescription("Releases by a rollout with this strategy. It names no files.") @Nullable StartRolloutRequest rollout,
+        @JsonPropertyDescription("Also copies the values of the secrets that keys does not name.") @Nullable Boolean copySecrets,
+        @JsonPropertyDescription("The keys whose emergency release may be undone; * for all.") @Nullable List<String> undoEmergency) {}

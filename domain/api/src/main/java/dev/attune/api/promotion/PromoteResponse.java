@@ -13,7 +13,8 @@ public record PromoteResponse(
         String digest,
         @Nullable String change,
         @Nullable Long rollout,
-        List<File> files) {
+        List<File> files,
+        @JsonPropertyDescription("The earlier requests of this promotion that were closed.") @Nullable List<String> withdrawn) {
     /** A file that differs. If it is changed, its new content has the secrets encrypted for the target. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record File(
@@ -28,5 +29,6 @@ public record PromoteResponse(
             @JsonPropertyDescription("For a text file, the lines that only the target (-) or the source (+) has.")
                     List<String> lines,
             @Nullable String text,
-            @JsonPropertyDescription("Present if the content is not UTF-8.") @Nullable String base64) {}
+            @JsonPropertyDescription("Present if the content is not UTF-8.") @Nullable String base64,
+            @JsonPropertyDescription("Secrets that are copied or left empty, and undone emergency releases.") @Nullable List<String> warnings) {}
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a rollout. */
@@ -81,4 +83,10 @@ public record StartRolloutRequest(
             @Nullable Integer lost,
             @Nullable Integer refused,
             @JsonPropertyDescription("hold (default) or revert") @Nullable String inconclusive) {}
+
+    /** Returns whether this asks for something else than the rollout policy and the environment would do. */
+    public boolean replacesDefault() {
+        return (strategy != null && !strategy.equals("policy"))
+                || Stream.of(stages, guards, tolerance, quorumPercent, restart).anyMatch(Objects::nonNull);
+    }
 }

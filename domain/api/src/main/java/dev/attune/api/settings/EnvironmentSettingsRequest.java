@@ -3,6 +3,7 @@ package dev.attune.api.settings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces an environment's settings. An absent field gets its default. */
@@ -18,7 +19,9 @@ public record EnvironmentSettingsRequest(
         @Nullable Integer voteSeconds,
         @JsonPropertyDescription(
                         "The tuning policies, as application/name, that may turn their flag off past approvals and freezes.")
-                @Nullable List<String> emergencyPolicies) {
+                @Nullable List<String> emergencyPolicies,
+        @JsonPropertyDescription("The approvals of the applications that need another number. Absent to keep them.")
+                @Nullable Map<String, Integer> applicationApprovals) {
     /** A freeze window. Both times are required. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Freeze(@Nullable String from, @Nullable String to, @Nullable String reason) {}

@@ -3,6 +3,7 @@ package dev.attune.api.settings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An environment's settings. */
@@ -18,7 +19,8 @@ public record EnvironmentSettingsResponse(
         @JsonPropertyDescription("Absent for the default, 2.") @Nullable Integer voteSeconds,
         @JsonPropertyDescription(
                         "The tuning policies, as application/name, that may turn their flag off past approvals and freezes.")
-                @Nullable List<String> emergencyPolicies) {
+                @Nullable List<String> emergencyPolicies,
+        @JsonPropertyDescription("The approvals of the applications that need another number.") @Nullable Map<String, Integer> applicationApprovals) {
     /** A freeze window. */
     public record Freeze(String from, String to, String reason) {}
 

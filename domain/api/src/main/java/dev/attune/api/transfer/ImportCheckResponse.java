@@ -21,5 +21,6 @@ public record ImportCheckResponse(List<Entry> files) {
             @JsonPropertyDescription("new, changed, same or refused") String state,
             @Nullable String problem,
             @Nullable List<TunedValue> tuned,
-            FileSettingsResponse settings) {}
+            FileSettingsResponse settings,
+            @JsonPropertyDescription("The secrets that are left empty.") @Nullable List<String> unsetSecrets) {}
 }

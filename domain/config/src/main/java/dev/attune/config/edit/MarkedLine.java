@@ -115,8 +115,15 @@ final class MarkedLine {
                 || opensPem()
                 || isWrappedBase64()
                 || HERE_DOCUMENT.matcher(value).matches()
-                || value.chars().allMatch(c -> "{[(".indexOf(c) >= 0)
+                || (value.isEmpty() ? !namesSecret() : value.chars().allMatch(c -> "{[(".indexOf(c) >= 0))
                 || secret.endsWith("\\");
+    }
+
+    /** A mark without a value, as in {@code TOKEN={secret}}, leaves the value on the server. */
+    private boolean namesSecret() {
+        return secret.isEmpty()
+                && before.endsWith("=")
+                && (next.isBlank() || next.startsWith("# ") || isBeforeLikeSetting());
     }
 
     private static boolean closes(String text, String quote) {

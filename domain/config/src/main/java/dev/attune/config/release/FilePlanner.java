@@ -183,7 +183,8 @@ public final class FilePlanner {
                                                         bound.bindings().values(),
                                                         bound.fixed(),
                                                         true,
-                                                        text.declaredFormat())
+                                                        text.declaredFormat(),
+                                                        metadata.has(Exemption.EMERGENCY))
                                                 .encode()),
                                 Operation.Put.of(FileKeys.pointer(file), moved.encode()))),
                 release,
@@ -354,7 +355,12 @@ public final class FilePlanner {
             moved = new Pointer(stable, number, before, metadata.author(), metadata.timeMillis(), 0, gray, hold);
         }
         Bytes record = new StoredRelease(
-                        release, bound.bindings().values(), bound.fixed(), false, hashed.declaredFormat())
+                        release,
+                        bound.bindings().values(),
+                        bound.fixed(),
+                        false,
+                        hashed.declaredFormat(),
+                        metadata.has(Exemption.EMERGENCY))
                 .encode();
         List<Operation> puts = List.of(
                 Operation.Put.of(FileKeys.release(file, number), record),

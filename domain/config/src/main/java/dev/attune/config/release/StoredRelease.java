@@ -31,13 +31,21 @@ import org.jspecify.annotations.Nullable;
  *     other files
  * @param gray whether it was released to the instances of a gray rule only
  * @param declaredFormat null if the suffix of the name selects the format
+ * @param emergency whether it was released past approvals and freezes
  */
 public record StoredRelease(
-        Release release, Map<String, String> bindings, boolean fixed, boolean gray, @Nullable Format declaredFormat) {
+        Release release,
+        Map<String, String> bindings,
+        boolean fixed,
+        boolean gray,
+        @Nullable Format declaredFormat,
+        boolean emergency) {
     // Behind the bindings, where readers of the first format do not look.
     private static final int PLACEHOLDERS_LEFT = 1;
     private static final int GRAY = 2;
     private static final int FORMAT_FOLLOWS = 4;
+    // Earlier versions ignore this mark.
+    private static final int EMERGENCY = 8;
 
     public StoredRelease {
         bindings = Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
@@ -50,7 +58,7 @@ public record StoredRelease(
 
     /** Creates a release in the format that its suffix selects. */
     public StoredRelease(Release release, Map<String, String> bindings, boolean fixed, boolean gray) {
-        this(release, bindings, fixed, gray, null);
+        this(release, bindings, fixed, gray, null, false);
     }
 
     /** Returns the format of this release of the file. */
@@ -89,7 +97,10 @@ public record StoredRelease(
     /** Its stored form, without the revision. */
     public Bytes encode() {
         Encoder out = ConfigCodec.write(new Encoder(release.text().size() + 256), release);
-        int marks = (fixed ? 0 : PLACEHOLDERS_LEFT) | (gray ? GRAY : 0) | (declaredFormat == null ? 0 : FORMAT_FOLLOWS);
+        int marks = (fixed ? 0 : PLACEHOLDERS_LEFT)
+                | (gray ? GRAY : 0)
+                | (declaredFormat == null ? 0 : FORMAT_FOLLOWS)
+                | (emergency ? EMERGENCY : 0);
         if (!bindings.isEmpty() || marks != 0) {
             out.varint(bindings.size());
             bindings.forEach((name, value) -> out.text(name).text(value));
@@ -111,6 +122,7 @@ public record StoredRelease(
                 bindings,
                 (marks & PLACEHOLDERS_LEFT) == 0,
                 (marks & GRAY) != 0,
-                (marks & FORMAT_FOLLOWS) == 0 ? null : Format.parse(in.text()));
+                (marks & FORMAT_FOLLOWS) == 0 ? null : Format.parse(in.text()),
+                (marks & EMERGENCY) != 0);
     }
 }

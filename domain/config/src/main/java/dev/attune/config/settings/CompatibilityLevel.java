@@ -67,6 +67,12 @@ public record CompatibilityLevel(int number) {
         GOALS_STATE_DIRECTION(3, "A goal policy is refused unless it says which values of its key help."),
         STOPPED_POLICIES_RESTORE(
                 3, "A tuned key returns to its declared value when its policy stops, is switched off or is deleted."),
+        APPROVAL_BINDS_DEFAULT(3, "A change that was approved without a strategy cannot be released with one."),
+        SECRETS_STAY(3, "promote and apply copy the value of a secret from another environment only if it is named."),
+        COMMANDS_MASK_SECRETS(3, "attune get -o json, attune watch and attune application effective mask secrets."),
+        OVERLAYS_KEEP_SECRETS(3, "A key that is secret in the default file is encrypted when an overlay adds it."),
+        EMERGENCIES_STAY(3, "apply and promote refuse to undo an emergency release."),
+        PROMOTION_RELEASES_APPROVED(3, "A repeated promotion releases its change request once that is approved."),
         ;
 
         private final int since;

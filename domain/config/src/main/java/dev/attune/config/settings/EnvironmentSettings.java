@@ -9,8 +9,15 @@ import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param restart whether rollouts restart the instances on which a changed key is not live
  * @param delivery how ordinary writes reach the instances
  * @param emergencyPolicies the tuning policies, as {@code application/name}, that may turn their flag off past approvals and freezes
+ * @param applicationApprovals the approvals of the applications that need another number; see {@link #forApplications}
  */
 public record EnvironmentSettings(
         int approvals,
@@ -33,7 +41,8 @@ public record EnvironmentSettings(
         TuningBudgets tuning,
         boolean restart,
         DeliveryDefaults delivery,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emergencyPolicies) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emergencyPolicies,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> applicationApprovals) {
     /** What holds when nothing was said. */
     public static final EnvironmentSettings NONE = new EnvironmentSettings(0, List.of(), 0, 0);
 
@@ -42,7 +51,7 @@ public record EnvironmentSettings(
     private static final String FOLDER = "settings/env/";
 
     /**
-     * A time in which nothing is released. Rolling back stays possible.
+     * A time in which nothing is released. Undoing the last release stays possible.
      *
      * @param fromMillis first millisecond, since 1970
      * @param toMillis first millisecond after it
@@ -62,7 +71,7 @@ public record EnvironmentSettings(
     /** Creates settings without restarts, and with the default delivery. */
     public EnvironmentSettings(
             int approvals, List<Freeze> freezes, int keepReleases, int keepDays, TuningBudgets tuning) {
-        this(approvals, freezes, keepReleases, keepDays, tuning, false, null, null);
+        this(approvals, freezes, keepReleases, keepDays, tuning, false, null, null, null);
     }
 
     public EnvironmentSettings(
@@ -73,9 +82,15 @@ public record EnvironmentSettings(
             @Nullable TuningBudgets tuning,
             boolean restart,
             @Nullable DeliveryDefaults delivery,
-            @Nullable List<String> emergencyPolicies) {
-        if (approvals < 0 || approvals > 16)
-            throw new IllegalArgumentException("approvals: " + approvals + " (expected: 0..16)");
+            @Nullable List<String> emergencyPolicies,
+            @Nullable Map<String, Integer> applicationApprovals) {
+        requireCount(approvals);
+        this.applicationApprovals = Collections.unmodifiableMap(
+                new TreeMap<>(applicationApprovals == null ? Map.of() : applicationApprovals));
+        this.applicationApprovals.forEach((application, count) -> {
+            Names.require("application", application);
+            requireCount(count);
+        });
         if (keepReleases < 0 || keepDays < 0)
             throw new IllegalArgumentException("keepReleases, keepDays: negative (expected: >= 0)");
         this.approvals = approvals;
@@ -89,6 +104,43 @@ public record EnvironmentSettings(
         if (this.freezes.size() > FREEZES_MAX) throw new IllegalArgumentException("freezes: more than " + FREEZES_MAX);
     }
 
+    private static void requireCount(@Nullable Integer approvals) {
+        if (approvals == null || approvals < 0 || approvals > 16)
+            throw new IllegalArgumentException("approvals: " + approvals + " (expected: 0..16)");
+    }
+
+    /** Returns these settings with the highest number of approvals that one of the applications needs. */
+    public EnvironmentSettings forApplications(Collection<String> applications) {
+        if (applicationApprovals.isEmpty()) return this;
+        int needed = applications.stream()
+                .mapToInt(each -> applicationApprovals.getOrDefault(each, approvals))
+                .max()
+                .orElse(approvals);
+        return new EnvironmentSettings(
+                needed, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, null);
+    }
+
+    /** Describes the approvals and the present or future freezes that these settings have and the next ones lack. */
+    public List<String> listRelaxedBy(EnvironmentSettings next, long nowMillis) {
+        List<String> relaxed = new ArrayList<>();
+        if (next.approvals < approvals) relaxed.add("approvals lowered from " + approvals + " to " + next.approvals);
+        Set<String> named = new TreeSet<>(applicationApprovals.keySet());
+        named.addAll(next.applicationApprovals.keySet());
+        for (String application : named) {
+            int before = applicationApprovals.getOrDefault(application, approvals);
+            int after = next.applicationApprovals.getOrDefault(application, next.approvals);
+            if (after < before) relaxed.add("approvals of " + application + " lowered from " + before + " to " + after);
+        }
+        for (Freeze each : freezes) {
+            long from = Math.max(each.fromMillis, nowMillis);
+            if (from < each.toMillis
+                    && next.freezes.stream()
+                            .noneMatch(kept -> kept.fromMillis <= from && kept.toMillis >= each.toMillis))
+                relaxed.add("freeze until " + Instant.ofEpochMilli(each.toMillis) + " removed or shortened");
+        }
+        return relaxed;
+    }
+
     /**
      * Returns when a release may be made now.
      *
@@ -100,7 +152,7 @@ public record EnvironmentSettings(
                     ErrorCode.FAILED_PRECONDITION,
                     "releases are frozen until " + Instant.ofEpochMilli(now.toMillis) + ": "
                             + ("".equals(now.reason) ? "no reason given" : now.reason)
-                            + " (expected: wait, roll back, or release with --emergency)");
+                            + " (expected: wait, undo the last release, or release with --emergency)");
         });
     }
 

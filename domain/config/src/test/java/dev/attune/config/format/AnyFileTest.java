@@ -116,7 +116,7 @@ a.xml | <!DOCTYPE c SYSTEM "missing.dtd"><c a="&e;"/>
         String settings =
                 "{\"environmentKeys\":[\"db.*\"],\"format\":\"yaml\",\"owner\":\"\",\"schema\":\"\",\"shared\":false,\"tags\":[]}";
 
-        assertThat(new StoredRelease(release, Map.of(), false, false, Format.TEXT)
+        assertThat(new StoredRelease(release, Map.of(), false, false, Format.TEXT, false)
                         .encode()
                         .toUtf8())
                 .endsWith("x\0\5\4text");

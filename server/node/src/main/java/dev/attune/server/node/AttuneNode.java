@@ -336,7 +336,7 @@ public final class AttuneNode implements AutoCloseable {
                         List.of(leader::writeTo, votes::writeTo))
                 .mount(table);
         SubscriptionService subscriptions =
-                ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader());
+                ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader(), clock);
         SessionServices.Fleet fleet = new SessionServices.Fleet(
                 instances,
                 voters,

@@ -49,6 +49,7 @@ import dev.attune.services.retention.ReleaseRetention;
 import dev.attune.services.rollouts.ParticipantRoutes;
 import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.rollouts.Voters;
+import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsRoutes;
 import dev.attune.services.settings.SettingsService;
@@ -111,14 +112,13 @@ final class ServiceWiring {
         SettingsService settings = new SettingsService(reads, audit);
         new SettingsRoutes(settings).mount(table);
         ReleaseRetention retention = new ReleaseRetention(reads, audit, clock);
-        new BulkFileRoutes(new BulkFileService(files, settings, secrets, retention)).mount(table);
+        new BulkFileRoutes(new BulkFileService(files, settings, secrets, retention, new SecretReadLog(reads, audit)))
+                .mount(table);
         leader.every(3600, "release-retention", retention::run);
         ChangeService changes = new ChangeService(reads, fileServices.pipeline(), rollouts.service(), audit, clock);
         new ChangeRoutes(changes).mount(table);
         new DraftRoutes(new DraftService(files)).mount(table);
-        new PromotionRoutes(new PromotionService(
-                        files, settings, changes, fileServices.pipeline(), fileServices.declared(), secrets, clock))
-                .mount(table);
+        new PromotionRoutes(new PromotionService(reads, fileServices, settings, changes, secrets, audit)).mount(table);
         leader.every(1, "scheduled-releases", changes::releaseDue);
 
         new ApplyRoutes(new ApplyService(
@@ -152,7 +152,13 @@ final class ServiceWiring {
 
     /** Mounts the routes that deliver configuration and events to clients over HTTP. */
     static SubscriptionService mountSubscriptions(
-            RouteTable table, NodeCore core, Secrets secrets, Instances instances, Voters voters, FileService files) {
+            RouteTable table,
+            NodeCore core,
+            Secrets secrets,
+            Instances instances,
+            Voters voters,
+            FileService files,
+            Clock clock) {
         SubscriptionService subscriptions = new GatedSubscriptions(
                 new SharedSubscriptions(
                         core.keyspace(),
@@ -163,7 +169,9 @@ final class ServiceWiring {
         new EventRoutes(new Notices(core.keyspace())).mount(table);
         new SseRoutes(subscriptions, instances::follows).mount(table);
         new ParticipantRoutes(subscriptions, instances, voters).mount(table);
-        new EffectiveRoutes(subscriptions, files).mount(table);
+        new EffectiveRoutes(
+                        subscriptions, files, new SecretReadLog(new KeyspaceClient(core.keyspace()), new Audit(clock)))
+                .mount(table);
         return subscriptions;
     }
 

@@ -64,6 +64,7 @@ final class AuditedRoutesTest {
             Map.entry("submitChange", "change.submit"),
             Map.entry("approveChange", "change.approve"),
             Map.entry("rejectChange", "change.reject"),
+            Map.entry("closeChange", "change.reject"),
             Map.entry("reopenChange", "change.reopen"),
             Map.entry("scheduleChange", "change.schedule"),
             Map.entry("scheduleChangeRollout", "change.schedule"),
@@ -270,6 +271,7 @@ final class AuditedRoutesTest {
         String two = change(as, "y.yaml");
         as.done("POST", CHANGES + "/" + two + "/submit", "");
         as.done("POST", CHANGES + "/" + two + "/reject", "");
+        as.done("POST", CHANGES + "/" + change(as, "w.yaml") + "/close", "");
         String three = change(as, "z.yaml");
         as.done("POST", CHANGES + "/" + three + "/submit", "");
         assertThat(as.node

@@ -68,9 +68,9 @@ final class PolicyRulesTest extends OrdersOnNode {
                     "everywhere at once",
                     "strategy \\\"policy\\\"");
             refused(call("DELETE", path("staged", "application.yaml"), ""), 412, "rollout policy careful");
-            refused(changed("staged", wanted), 412, "rollout policy careful");
 
-            JsonNode ended = json(rolledOut("staged", "", wanted));
+            assertThat(changed("staged", wanted).body()).contains("released by rollout 1");
+            JsonNode ended = json(call("GET", "/api/v1/envs/staged/rollouts/1?wait=30", ""));
 
             assertThat(ended.path("phase").asText()).as(ended.toString()).isEqualTo("COMMITTED");
             assertThat(ended.path("strategy").asText()).isEqualTo("progressive");

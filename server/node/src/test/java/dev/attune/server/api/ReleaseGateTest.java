@@ -236,9 +236,11 @@ final class ReleaseGateTest extends SharedNodeFixture {
         callOk("DELETE", env + FILE, "");
         impose(env, "approved");
 
-        send(env, new Call("POST", FILE + "/rollback?to=1", ""));
+        assertThat(call("POST", env + FILE + "/rollback?to=1", "").body())
+                .contains("undoes more than the last release");
+        send(env, new Call("POST", FILE + "/rollback?to=2", ""));
 
-        assertThat(value(env)).isEqualTo("1");
+        assertThat(value(env)).isEqualTo("2");
     }
 
     @Test

@@ -105,6 +105,10 @@ final class ReleasePlanTest extends OrdersOnNode {
     void scheduledRollout_isDroppedWithItsSchedule_andStartsWhenDue() throws Exception {
         String change = submit("later", "edit", "\"message\":\"later\"");
         call("POST", change + "/approve", "");
+        assertThat(call("POST", change + "/schedule/rollout?at=" + FUTURE, STAGED)
+                        .body())
+                .contains("approved with another rollout");
+        call("PUT", "/api/v1/envs/later/settings", "{}");
         call("POST", change + "/schedule/rollout?at=" + FUTURE, STAGED);
         assertThat(json(call("GET", change, "")).path("scheduledRollout")).hasToString(STAGED);
         call("POST", change + "/schedule?at=" + FUTURE, "");

@@ -79,7 +79,7 @@ final class SecretGuessingTest extends SharedNodeFixture {
         env += "-target";
         attachSchema(FILE);
 
-        assertThat(call("POST", env + "/promote", "{\"from\":\"e" + number + "\"}")
+        assertThat(call("POST", env + "/promote", "{\"from\":\"e" + number + "\",\"copySecrets\":true}")
                         .body())
                 .contains(VIOLATION);
     }

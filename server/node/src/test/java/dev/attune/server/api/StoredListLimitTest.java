@@ -164,9 +164,7 @@ final class StoredListLimitTest extends SharedNodeFixture {
                 .contains("APPROVED");
         setHeapBytes(SMALL_HEAP);
 
-        assertThat(send("POST " + change + "/rollout", "{'strategy': 'immediate'}")
-                        .body())
-                .contains("The stored file settings have reached");
+        assertThat(send("POST " + change + "/rollout", "{}").body()).contains("The stored file settings have reached");
         assertThat(send("POST " + change + "/release", "").body()).contains("The stored file settings have reached");
 
         setHeapBytes(LARGE_HEAP);

@@ -63,7 +63,7 @@ final class ApplyDryRun {
 
     DryRunResponse run(List<List<DesiredFile>> changes) {
         EnvironmentSettings rules = settings.environment(caller, source.environment());
-        for (List<DesiredFile> each : changes) check(each, rules);
+        for (List<DesiredFile> each : changes) check(each, source.selectRules(rules, each));
         return new DryRunResponse(valid, problems);
     }
 

@@ -7,6 +7,7 @@ import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.apply.FileSource;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
@@ -42,6 +43,15 @@ public final class ApplyRoutes implements Routes {
                 .needs(Verb.READ)
                 .returns(200, SourceState.class)
                 .summary("Lists the files that a source manages and the changes that it tracks."));
+        table.add(FileRequests.onFile(Route.get(
+                        FileRequests.FILE + "/source",
+                        Permission.READ,
+                        "getFileSource",
+                        request -> Reply.json(
+                                200, service.findSource(request.principal(), FileRequests.coordinate(request)))))
+                .needs(Verb.READ)
+                .returns(200, FileSource.class)
+                .summary("The source that applies a file, and the emergency releases that it must not undo."));
         table.add(post("/compare", "compareSource", DriftRequest.class, service::compare)
                 .returns(200, DriftResponse.class)
                 .summary("Compares files with their current releases. Changes nothing."));

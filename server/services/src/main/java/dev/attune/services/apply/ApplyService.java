@@ -2,6 +2,7 @@ package dev.attune.services.apply;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DriftResponse;
@@ -9,6 +10,7 @@ import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.DryRunResponse;
 import dev.attune.api.apply.FileDrift;
+import dev.attune.api.apply.FileSource;
 import dev.attune.api.apply.ManagedPath;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
@@ -29,12 +31,16 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import java.util.ArrayList;
@@ -61,6 +67,7 @@ public final class ApplyService {
     private final SettingsService settings;
     private final SourceChanges changes;
     private final Audit audit;
+    private final SecretReadLog secretReads;
 
     /** @param pipelines creates a pipeline on a keyspace, because a dry run must share no cache with real writes */
     public ApplyService(
@@ -79,6 +86,7 @@ public final class ApplyService {
         this.secrets = secrets;
         this.settings = settings;
         this.audit = audit;
+        this.secretReads = new SecretReadLog(store, audit);
         this.changes = new SourceChanges(store, changes);
     }
 
@@ -95,7 +103,33 @@ public final class ApplyService {
                 files.add(new ManagedPath(path, managed.origin()));
         }
         return new SourceState(
-                files, tracked.stream().map(SourceChanges.Tracked::id).toList());
+                files,
+                tracked.stream().map(SourceChanges.Tracked::id).toList(),
+                EmergencyValues.list(store, source.environment(), ReadLevel.STALE).keySet().stream()
+                        .filter(file -> caller.rights().allows(Verb.READ, file))
+                        .map(file -> file.application() + "/" + file.cluster() + "/" + file.file())
+                        .sorted()
+                        .toList());
+    }
+
+    /** Returns the source that manages a file, and its protected emergency values. */
+    public FileSource findSource(Principal caller, Coordinate file) {
+        caller.require(file, Verb.READ);
+        ManagedFile managed = ManagedFile.decode(
+                store.one(ManagedFile.key(file), ReadLevel.LINEARIZABLE).orElse(null));
+        EmergencyValues emergency =
+                EmergencyValues.list(store, file.environment(), ReadLevel.STALE).get(file);
+        List<EmergencyValues.Entry> entries = emergency == null
+                ? List.of()
+                : new Transactions(store).run(view -> {
+                    FileSnapshot snapshot = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file);
+                    return emergency.findCurrent(
+                            snapshot.format(), snapshot.current() == 0 ? null : snapshot.readCurrentContent());
+                });
+        return new FileSource(
+                ApiValues.emptyToNull(managed.source()),
+                ApiValues.emptyToNull(managed.origin()),
+                entries.stream().map(EmergencyValues.Entry::key).distinct().toList());
     }
 
     /** Compares files with their current releases. Writes nothing. */
@@ -127,7 +161,8 @@ public final class ApplyService {
                                 "",
                                 null,
                                 null,
-                                FilePreparer.describeRefusal(source.file(desired.path()), failure));
+                                FilePreparer.describeRefusal(source.file(desired.path()), failure),
+                                null);
                     }
                 })
                 .toList();
@@ -138,11 +173,11 @@ public final class ApplyService {
     public DryRunResponse dryRun(Principal caller, SourceRef source, DryRunRequest request) {
         caller.require(List.of(Verb.EDIT), source.environment(), "", "");
         request.changes().forEach(each -> requireCount(each, Change.FILES_MAX));
-        EnvironmentSettings rules = settings.environment(caller, source.environment());
-        if (request.release() && rules.approvals() == 0) {
-            rules.requireNotFrozen(audit.millis());
-            request.changes()
-                    .forEach(change -> change.forEach(each -> caller.require(source.file(each.path()), Verb.RELEASE)));
+        EnvironmentSettings all = settings.environment(caller, source.environment());
+        for (List<DesiredFile> change : request.changes()) {
+            if (!request.release() || source.selectRules(all, change).approvals() > 0) continue;
+            all.requireNotFrozen(audit.millis());
+            change.forEach(each -> caller.require(source.file(each.path()), Verb.RELEASE));
         }
         return startDryRun(caller, source, request, catchUp(source)).run(request.changes());
     }
@@ -180,7 +215,14 @@ public final class ApplyService {
                 new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from());
         List<PreparedFile> prepared =
                 request.files().stream().map(preparer::prepareRetained).toList();
-        EnvironmentSettings rules = settings.environment(caller, source.environment());
+        for (PreparedFile each : prepared)
+            secretReads.recordCopy(
+                    caller,
+                    ApiValues.orEmpty(request.from()),
+                    each.file(),
+                    each.effects().copiedSecrets());
+        EnvironmentSettings rules =
+                source.selectRules(settings.environment(caller, source.environment()), request.files());
         prepared.forEach(each -> each.checkSettings(settings, caller, rules));
         boolean releasesContent = prepared.stream().anyMatch(PreparedFile::needsRelease);
         List<PreparedFile> files = prepared.stream()
@@ -190,9 +232,10 @@ public final class ApplyService {
 
         Delivered<SourceChange> submitted = files.isEmpty()
                 ? Delivered.atOnce(new SourceChange("", ChangeState.RELEASED.name(), "", false))
-                : changes.submit(caller, source, request, files);
+                : changes.submit(caller, source, request, files, rules.approvals() > 0 ? request.rollout() : null);
         for (PreparedFile each : prepared) {
             if (!each.defersSettings(rules, releasesContent)) each.storeSettings(settings, caller, rules);
+            preparer.settleEmergency(each);
             declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
         }
         return submitted;
@@ -221,6 +264,10 @@ public final class ApplyService {
         origins.forEach((file, origin) -> operations.addAll(planOwnership(source, file, origin)));
         List<String> withdrawn = changes.withdraw(caller, source, obsolete);
         write(operations);
+        // A source adopts the files that it has unchanged.
+        EmergencyValues.list(store, source.environment(), ReadLevel.STALE).forEach((file, emergency) -> {
+            if (origins.getOrDefault(file, Optional.empty()).isPresent()) emergency.settleAll(store);
+        });
         return new WithdrawnChanges(withdrawn);
     }
 

@@ -27,18 +27,22 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.store.StagedTxn;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Compares desired files with the stored ones, for one request. Writes nothing. */
+/** Compares desired files with the stored ones, for one request. */
 final class FilePreparer {
     private static final Set<ErrorCode> REFUSALS =
             Set.of(ErrorCode.INVALID_ARGUMENT, ErrorCode.TOO_LARGE, ErrorCode.FAILED_PRECONDITION);
@@ -51,6 +55,7 @@ final class FilePreparer {
     private final Principal caller;
     private final SourceRef source;
     private final String from;
+    private final Map<Coordinate, EmergencyValues> emergencies;
     private long currentBytes;
     // Settings, fingerprints of secrets, and what encryption adds to the contents.
     private long addedBytes;
@@ -71,6 +76,7 @@ final class FilePreparer {
         this.secrets = secrets;
         this.caller = caller;
         this.source = source;
+        this.emergencies = EmergencyValues.list(reads, source.environment(), level);
         this.from = from == null ? source.environment() : FileRequests.name("from", from);
     }
 
@@ -154,7 +160,8 @@ final class FilePreparer {
                 settings,
                 stored.settings,
                 stored.managed.source(),
-                matcher);
+                matcher,
+                PreparedFile.Effects.NONE);
         if (base64 == null) {
             DriftState state =
                     stored.rollout.filter(each -> each.release() == 0).isPresent()
@@ -166,7 +173,13 @@ final class FilePreparer {
                 .filter(each -> each.formatOf(file.file()) == format)
                 .isPresent();
         if (sameFormat && given.equals(current)) return result.apply(DriftState.SAME, given);
-        Document encrypted = encrypt(file, format, given, matcher);
+        SecretTransfer transfer = from.equals(file.environment())
+                ? new SecretTransfer(given, Map.of(), List.of())
+                : SecretTransfer.plan(
+                        secrets, file, format, given, current, secret -> !Boolean.TRUE.equals(desired.omitSecrets()));
+        // A repeated run must recognize the empty secrets of its waiting change.
+        transfer.unset().values().forEach(matcher::addSupplied);
+        Document encrypted = encrypt(file, format, transfer.content(), matcher);
         stored.current.ifPresent(release -> requireSecretsKept(desired, release, encrypted));
         Bytes declared = matcher.reuse(encrypted.bytes(), current);
         addedBytes += 2L * Math.max(0, declared.size() - given.size());
@@ -178,7 +191,34 @@ final class FilePreparer {
         if (incoming.map(each -> each.release().text())
                 .filter(text -> matcher.reuse(content, text).equals(text))
                 .isPresent()) return result.apply(DriftState.RELEASING, content);
-        return result.apply(base == 0 ? DriftState.NEW : DriftState.CHANGED, content);
+        PreparedFile changed = result.apply(base == 0 ? DriftState.NEW : DriftState.CHANGED, content);
+        return changed.with(findEffects(changed, format, transfer));
+    }
+
+    /** Fails if the content undoes an emergency release without permission. A file without an origin is only being validated. */
+    private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
+        List<String> warnings = new ArrayList<>();
+        EmergencyValues emergency = emergencies.get(file.file());
+        if (emergency != null && file.desired().origin() != null)
+            emergency
+                    .checkUndo(
+                            format,
+                            file.base() == 0 ? null : file.current(),
+                            file.content(),
+                            ApiValues.orEmpty(file.desired().undoEmergency()),
+                            pipeline.compatibilityLevel())
+                    .ifPresent(warnings::add);
+        transfer.describeUnset().ifPresent(warnings::add);
+        if (!transfer.copied().isEmpty())
+            warnings.add("copies secrets of " + from + ": " + String.join(", ", transfer.copied()));
+        return new PreparedFile.Effects(warnings, transfer.copied());
+    }
+
+    /** Ends the protection of the emergency values that the source has too. */
+    void settleEmergency(PreparedFile file) {
+        EmergencyValues emergency = emergencies.get(file.file());
+        if (emergency != null && file.desired().origin() != null)
+            emergency.settle(reads, file.settings().formatOf(file.file().file()), file.content());
     }
 
     /** Returns the desired content; empty for a deletion. */

@@ -22,6 +22,7 @@ import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,6 +34,7 @@ import java.util.Set;
  * @param current the content of that release
  * @param settings the desired settings
  * @param storedSettings the current settings
+ * @param effects what a release does beyond its diff
  */
 record PreparedFile(
         DesiredFile desired,
@@ -44,7 +46,21 @@ record PreparedFile(
         FileSettings settings,
         FileSettings storedSettings,
         String source,
-        SecretMatcher secrets) {
+        SecretMatcher secrets,
+        Effects effects) {
+    /**
+     * What a release does that its diff does not show.
+     *
+     * @param copiedSecrets the secrets whose values come from another environment
+     */
+    record Effects(List<String> warnings, List<String> copiedSecrets) {
+        static final Effects NONE = new Effects(List.of(), List.of());
+    }
+
+    PreparedFile with(Effects found) {
+        return new PreparedFile(
+                desired, file, state, content, base, current, settings, storedSettings, source, secrets, found);
+    }
 
     boolean needsRelease() {
         return state != DriftState.SAME && state != DriftState.RELEASING;
@@ -97,7 +113,8 @@ record PreparedFile(
 
     /** Returns the file as if its settings were not to change. */
     PreparedFile withoutSettings() {
-        return new PreparedFile(desired, file, state, content, base, current, settings, settings, source, secrets);
+        return new PreparedFile(
+                desired, file, state, content, base, current, settings, settings, source, secrets, effects);
     }
 
     /** Returns whether the content or the remaining settings need a change. */
@@ -144,16 +161,27 @@ record PreparedFile(
                     source,
                     null,
                     null,
-                    "a tuned value becomes the declared value");
+                    "a tuned value becomes the declared value",
+                    null);
         String warning = ApiValues.emptyToNull(warnOfSecrets());
+        List<String> others = ApiValues.emptyToNull(effects.warnings);
         if (!withContents || !needsRelease() || settings.formatOf(file.file()) == Format.BINARY)
-            return new FileDrift(desired.path(), state.name(), base, changesSettings(), source, null, null, warning);
+            return new FileDrift(
+                    desired.path(), state.name(), base, changesSettings(), source, null, null, warning, others);
         String before = TextFile.shown(current);
         Set<String> unchanged = Set.copyOf(Secrets.tokens(before));
         String after = SecretSyntax.ENCRYPTED
                 .matcher(TextFile.shown(content))
                 .replaceAll(match -> SecretSyntax.MASK + (unchanged.contains(match.group()) ? "" : " (new secret)"));
         return new FileDrift(
-                desired.path(), state.name(), base, changesSettings(), source, Secrets.mask(before), after, warning);
+                desired.path(),
+                state.name(),
+                base,
+                changesSettings(),
+                source,
+                Secrets.mask(before),
+                after,
+                warning,
+                others);
     }
 }

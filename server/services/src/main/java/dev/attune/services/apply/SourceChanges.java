@@ -4,11 +4,14 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
+import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Digests;
+import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
@@ -21,7 +24,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the changes of a source and tracks them, so that a repeated run finds a waiting change. Thread-safe; blocks. */
 final class SourceChanges {
@@ -37,11 +42,15 @@ final class SourceChanges {
     /** The state of a change, and the key that tracks it. Omits the edits, which can be large. */
     record Tracked(Bytes key, String id, ChangeState state) {}
 
-    /** Finds or creates the change of these files, and takes it as far as its approvals allow. */
+    /** Finds or creates the change of these files, and takes it as far as its approvals allow. They cover the rollout, if one is given. */
     Delivered<SourceChange> submit(
-            Principal caller, SourceRef source, SourceChangeRequest request, List<PreparedFile> files) {
-        String prefix = Digests.sha256(
-                        Records.write(files.stream().map(PreparedFile::toEdit).toList())) + "/";
+            Principal caller,
+            SourceRef source,
+            SourceChangeRequest request,
+            List<PreparedFile> files,
+            @Nullable StartRolloutRequest rollout) {
+        Bytes edits = Records.write(files.stream().map(PreparedFile::toEdit).toList());
+        String prefix = Digests.sha256(rollout == null ? edits : edits.concat(Records.write(rollout))) + "/";
         List<Tracked> tracked = list(caller, source, prefix);
         List<Optional<Change>> matches = tracked.stream()
                 .map(each -> {
@@ -52,7 +61,7 @@ final class SourceChanges {
         Change newest = matches.stream()
                 .flatMap(Optional::stream)
                 .max(Comparator.comparingLong(Change::createdMillis))
-                .orElseGet(() -> create(caller, source, prefix, request.message(), files));
+                .orElseGet(() -> create(caller, source, prefix, addWarnings(request.message(), files), files, rollout));
         Change change = newest.state() == ChangeState.DRAFT
                 ? changes.submit(caller, source.environment(), newest.id())
                 : newest;
@@ -65,6 +74,17 @@ final class SourceChanges {
         boolean atOnce = request.release() || files.stream().noneMatch(PreparedFile::needsRelease);
         if (!releasable || !atOnce) return Delivered.atOnce(describe(change, releasable));
         return changes.release(caller, source.environment(), change.id()).map(released -> describe(released, false));
+    }
+
+    /** Reviewers must see what the diff does not show. */
+    private static String addWarnings(String message, List<PreparedFile> files) {
+        String warnings = files.stream()
+                .flatMap(each -> each.effects().warnings().stream()
+                        .map(warning -> each.desired().path() + ": " + warning))
+                .collect(Collectors.joining("\n"));
+        return warnings.isEmpty()
+                ? message
+                : message + "\n\n" + Excerpts.truncate(warnings, Release.MESSAGE_LENGTH_MAX / 4);
     }
 
     private static SourceChange describe(Change change, boolean releasable) {
@@ -90,7 +110,13 @@ final class SourceChanges {
         return Optional.of(change);
     }
 
-    private Change create(Principal caller, SourceRef source, String prefix, String message, List<PreparedFile> files) {
+    private Change create(
+            Principal caller,
+            SourceRef source,
+            String prefix,
+            String message,
+            List<PreparedFile> files,
+            @Nullable StartRolloutRequest rollout) {
         List<Operation> records = new ArrayList<>();
         for (PreparedFile each : files) {
             String origin = each.desired().origin();
@@ -108,7 +134,7 @@ final class SourceChanges {
                 .toList();
         // Checked first, so that a refusal leaves no draft behind.
         ListLimit.requireRoom(store, records);
-        Change change = changes.create(caller, source.environment(), message, texts);
+        Change change = changes.create(caller, source.environment(), message, texts, rollout);
         records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
         store.run(new Operation.Txn(List.of(), records, List.of()));
         return change;

@@ -14,6 +14,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileService;
 import dev.attune.services.retention.ReleaseRetention;
 import dev.attune.services.search.FileSearch;
+import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.transfer.EnvironmentExporter;
@@ -29,10 +30,15 @@ public final class BulkFileService {
     private final ImportChecker imports;
     private final ReleaseRetention retention;
 
-    public BulkFileService(FileService files, SettingsService settings, Secrets secrets, ReleaseRetention retention) {
+    public BulkFileService(
+            FileService files,
+            SettingsService settings,
+            Secrets secrets,
+            ReleaseRetention retention,
+            SecretReadLog secretReads) {
         this.search = new FileSearch(files, settings);
         this.export = new EnvironmentExporter(files, settings);
-        this.imports = new ImportChecker(files, settings, secrets);
+        this.imports = new ImportChecker(files, settings, secrets, secretReads);
         this.retention = retention;
     }
 

@@ -37,7 +37,12 @@ public final class ChangeJson {
 
     /** A change without its texts. */
     public static ChangeInfo of(Change change) {
-        return toInfo(change, List.of(), null);
+        return of(change, false);
+    }
+
+    /** @param outdated whether the change conflicts with a newer release */
+    public static ChangeInfo of(Change change, boolean outdated) {
+        return toInfo(change, List.of(), null, outdated);
     }
 
     static ChangeDetails toDetails(
@@ -45,7 +50,7 @@ public final class ChangeJson {
         Change change = held.change();
         ReleasePlan plan = held.plan();
         return new ChangeDetails(
-                toInfo(change, contents, held.digest(contents)),
+                toInfo(change, contents, held.digest(contents), !conflicts.isEmpty()),
                 plan.rollout(),
                 timeOrNull(plan.atMillis()),
                 change.dueMillis() > 0 ? plan.findRollout(change) : null,
@@ -81,7 +86,7 @@ public final class ChangeJson {
         return emptyToNull(names.stream().map(String::strip).distinct().toList());
     }
 
-    private static ChangeInfo toInfo(Change change, List<Bytes> contents, @Nullable String digest) {
+    private static ChangeInfo toInfo(Change change, List<Bytes> contents, @Nullable String digest, boolean outdated) {
         List<ChangeInfo.Edit> edits = new ArrayList<>();
         for (int i = 0; i < change.edits().size(); i++) {
             ChangeEdit edit = change.edits().get(i);
@@ -106,7 +111,8 @@ public final class ChangeJson {
                 timeOrNull(change.dueMillis()),
                 emptyToNull(change.note()),
                 edits,
-                digest);
+                digest,
+                outdated ? true : null);
     }
 
     /** Returns the edits of a request. Fails with {@code INVALID_ARGUMENT}. */

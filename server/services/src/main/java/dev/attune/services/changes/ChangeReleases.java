@@ -9,13 +9,14 @@ import dev.attune.config.change.ChangeState;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.Exemption;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutRecord;
@@ -24,6 +25,7 @@ import dev.attune.services.changes.StoredChanges.Held;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ListLimit;
+import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
@@ -42,14 +44,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Releases and rolls back changes as a whole. Each attempt gets the change again from its supplier, which also checks the permissions. */
+/** Releases changes as a whole. Each attempt gets the change again from its supplier, which also checks the permissions. */
 final class ChangeReleases {
 
     private static final int ROLLOUT_BYTES_MAX = 64 << 10;
+    private static final int EXAMINED_FILES_MAX = 40;
 
     private final StoredChanges stored;
     private final KeyspaceClient reads;
@@ -85,11 +89,26 @@ final class ChangeReleases {
     private Batch toBatch(Held held, List<Bytes> texts, String who) {
         List<FileEdit> edits = pipeline.rebase(items(held.environment(), held.change(), texts));
         String reason = held.emergency();
-        if (reason == null) return new Batch(edits, draft(held.change(), who), Clearance.APPROVED);
+        // A canary rule cannot follow a rollout policy, so the gate must refuse it.
+        Clearance clearance = held.change().editsCanary() ? Clearance.APPROVED : Clearance.FULL;
+        if (reason == null) return new Batch(edits, draft(held.change(), who), clearance);
         String message =
                 reason.isBlank() ? "" : reason + " (change " + held.change().id() + ")";
         ReleaseMetadata metadata = new ReleaseMetadata(who, message, clock.millis(), ReleaseMetadata.ANY_BASE);
         return new Batch(edits, metadata.withExemptions(Set.of(Exemption.EMERGENCY)), Clearance.ROLLOUT);
+    }
+
+    /** Returns whether an open change cannot be merged any more. Large changes are not examined, because lists call this. */
+    boolean isOutdated(String environment, Change change) {
+        if (!change.state().isOpen() || change.edits().size() > EXAMINED_FILES_MAX) return false;
+        return change.edits().stream()
+                        .anyMatch(edit -> edit.base()
+                                != reads.one(FileKeys.pointer(change.file(environment, edit)), ReadLevel.STALE)
+                                        .map(pointer -> Pointer.decode(pointer).stable())
+                                        .orElse(0L))
+                && change.state() != ChangeState.RELEASING
+                && !pipeline.findConflicts(items(environment, change, stored.texts(environment, change)))
+                        .isEmpty();
     }
 
     /** Returns the files whose edits overlap with a later release. */
@@ -125,12 +144,16 @@ final class ChangeReleases {
         return new ReleaseMetadata(who, message, clock.millis(), ReleaseMetadata.ANY_BASE);
     }
 
-    /** Starts the planned rollout of a change. Without one, delivers every edit by the default strategy of the environment. */
+    /** Starts the planned rollout of a change, or else that of its rollout policy. Without either, uses the default strategy of the environment. */
     Delivered<Change> release(Supplier<Held> change, String who) {
         Held held = change.get();
         StartRolloutRequest planned =
                 held.emergency() != null ? null : held.plan().findRollout(held.change());
-        if (planned == null) return deliver(requireSamePlan(change, held), who);
+        if (planned == null) {
+            Optional<Delivered<Change>> delivered = deliver(requireSamePlan(change, held), who);
+            if (delivered.isPresent()) return delivered.get();
+            planned = ReleasePlan.DEFAULT_ROLLOUT;
+        }
         rollOut(held.environment(), requireSamePlan(change, held), who, ReleasePlan.toRequest(held.change(), planned));
         return Delivered.atOnce(
                 stored.held(held.environment(), held.change().id()).change());
@@ -155,15 +178,18 @@ final class ChangeReleases {
         return rollouts.prepare(environment, applications, ReleasePlan.toRequest(change, rollout));
     }
 
-    private Delivered<Change> deliver(Supplier<Held> change, String who) {
+    /** Returns nothing, and writes nothing, if a rollout policy covers the change. */
+    private Optional<Delivered<Change>> deliver(Supplier<Held> change, String who) {
         return transactions.run(view -> commitRelease(view, change.get(), who));
     }
 
-    private Delivered<Change> commitRelease(StoreView view, Held held, String who) {
+    private Optional<Delivered<Change>> commitRelease(StoreView view, Held held, String who) {
         held.requireReleasable(clock.millis());
         List<Bytes> texts = stored.texts(held.environment(), held.change());
-        PreparedWrite prepared = pipeline.prepareDelivery(
-                view, toBatch(held, texts, who), null, held.change().id());
+        Batch batch = toBatch(held, texts, who);
+        PreparedWrite prepared =
+                pipeline.prepareDelivery(view, batch, null, held.change().id());
+        if (batch.clearance() == Clearance.FULL && prepared.plan().findPolicy().isPresent()) return Optional.empty();
         Change next = ChangeFlow.released(held.change(), toResults(prepared.writes()));
         List<Operation> writes = new ArrayList<>();
         RolloutId rollout = prepared.writes().rollout();
@@ -174,16 +200,24 @@ final class ChangeReleases {
             writes.addAll(held.next(next));
             writes.addAll(SettingsEdit.planWrites(held.environment(), next.edits()));
             writes.add(audit.record(who, "change.release", name(held), next.message()));
-            writes.addAll(auditFiles(who, held.environment(), next));
+            writes.addAll(auditFiles(audit, who, held.environment(), next));
         }
         DeliveryStatus status = prepared.commit(
                 view,
                 held.unchanged(),
                 writes,
                 reason -> held.next(held.flow().missed(held.change(), "refused: " + reason)));
+        return Optional.of(toResult(next, status));
+    }
+
+    /** Returns a released change as it is after its delivery. */
+    static Delivered<Change> toResult(Change released, DeliveryStatus status) {
         DeliveryStatus.Open open = status.open();
         return new Delivered<>(
-                open == null ? next : ChangeFlow.takenOver(next, open.rollout().number()), status);
+                open == null
+                        ? released
+                        : ChangeFlow.takenOver(released, open.rollout().number()),
+                status);
     }
 
     /** Returns what the running instances say about an open change. */
@@ -203,7 +237,7 @@ final class ChangeReleases {
         return held.environment() + "/" + held.change().id();
     }
 
-    private List<Operation> auditFiles(String who, String environment, Change released) {
+    static List<Operation> auditFiles(Audit audit, String who, String environment, Change released) {
         Map<Coordinate, Long> releases = new LinkedHashMap<>();
         for (int i = 0; i < released.edits().size(); i++)
             releases.put(
@@ -234,62 +268,9 @@ final class ChangeReleases {
         return writes;
     }
 
-    /** Undoes a released change in one transaction, as a new change of this id. */
-    Change rollback(Supplier<Held> change, String undoId, String who, String message) {
-        return transactions.run(view -> {
-            Held held = change.get();
-            held.flow().requireReleased(held.change());
-            Change undone = held.change();
-            List<FileEdit> items = new ArrayList<>();
-            List<ChangeEdit> edits = new ArrayList<>();
-            for (int i = 0; i < undone.edits().size(); i++) {
-                ChangeEdit edit = undone.edits().get(i);
-                Change.Result result = undone.results().get(i);
-                if (edit.canary() != null && edit.canary().rule() != null)
-                    throw new AttuneException(
-                            ErrorCode.FAILED_PRECONDITION,
-                            "This change has set a canary rule. To undo it, run: attune canary drop "
-                                    + undone.file(held.environment(), edit) + " "
-                                    + edit.canary().name());
-                Coordinate file = undone.file(held.environment(), edit);
-                boolean delete = result.before() == 0;
-                items.add(
-                        delete
-                                ? new FileEdit.Delete(file, result.after(), false)
-                                : new FileEdit.RollBack(file, result.after(), result.before()));
-                edits.add(new ChangeEdit(edit.application(), edit.cluster(), edit.file(), delete, result.after()));
-            }
-            String why = message.isEmpty() ? "Roll back change " + undone.id() : message;
-            long now = clock.millis();
-            PlannedWrites planned = pipeline.admit(
-                            view,
-                            new Batch(
-                                    items,
-                                    new ReleaseMetadata(who, why, now, ReleaseMetadata.ANY_BASE),
-                                    Clearance.UNDO))
-                    .toWrites();
-            Change undo = new Change(
-                    undoId, ChangeState.RELEASED, who, why, now, edits, List.of(), 0, "", toResults(planned));
-            List<Operation> writes = new ArrayList<>(planned.operations());
-            writes.add(Operation.Put.of(Change.key(held.environment(), undoId), undo.encode()));
-            // Written again so that two rollbacks of one change cannot both happen.
-            writes.addAll(held.next(held.flow().missed(undone, "rolled back by change " + undoId)));
-            writes.add(audit.record(who, "change.rollback", name(held), why));
-            writes.addAll(auditFiles(who, held.environment(), undo));
-            commit(view, held, planned, writes);
-            return undo;
-        });
-    }
-
-    private static List<Change.Result> toResults(PlannedWrites planned) {
+    static List<Change.Result> toResults(PlannedWrites planned) {
         return planned.moves().stream()
                 .map(each -> new Change.Result(each.before(), each.after()))
                 .toList();
-    }
-
-    private static void commit(StoreView view, Held held, PlannedWrites planned, List<Operation> writes) {
-        List<Compare> conditions = new ArrayList<>(planned.conditions());
-        conditions.addAll(held.unchanged());
-        view.commit(conditions, writes);
     }
 }

@@ -17,6 +17,7 @@ import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -30,6 +31,7 @@ import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.rollouts.RolloutJson;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -112,6 +114,11 @@ public final class ChangeRoutes implements Routes {
                 .needs(Verb.APPROVE)
                 .returns(200, ChangeInfo.class)
                 .summary("Rejects the change."));
+        table.add(Route.post(CHANGE + "/close", Permission.PUBLISH, "closeChange", this::close)
+                .query("message", "why, in your words")
+                .needs(Verb.EDIT)
+                .returns(200, ChangeInfo.class)
+                .summary("Closes a change that is no longer wanted. It becomes REJECTED."));
         table.add(Route.post(
                         CHANGE + "/reopen",
                         Permission.PUBLISH,
@@ -137,18 +144,20 @@ public final class ChangeRoutes implements Routes {
                 .needs(Verb.RELEASE)
                 .accepts(StartRolloutRequest.class)
                 .returns(200, ChangeInfo.class)
+                .headers(ApiHeader.WARNING)
                 .summary("Releases it later by a rollout; the body is that of a rollout without files."));
-        table.add(DeliveryStatus.declareOn(
-                        Route.post(CHANGE + "/release", Permission.PUBLISH, "releaseChange", this::release))
-                .query(
-                        "emergency",
-                        "true to release an open change now, past approvals and freezes; needs the permission emergency")
-                .query("message", "the reason for an emergency release")
-                .needs(Verb.RELEASE)
-                .returns(200, ChangeInfo.class)
-                .returns(202, ChangeInfo.class)
-                .summary(
-                        "Releases every edit by the default strategy, or starts the planned rollout if there is one."));
+        table.add(
+                DeliveryStatus.declareOn(
+                                Route.post(CHANGE + "/release", Permission.PUBLISH, "releaseChange", this::release))
+                        .query(
+                                "emergency",
+                                "true to release an open change now, past approvals and freezes; needs the permission emergency")
+                        .query("message", "the reason for an emergency release")
+                        .needs(Verb.RELEASE)
+                        .returns(200, ChangeInfo.class)
+                        .returns(202, ChangeInfo.class)
+                        .summary(
+                                "Starts the planned rollout, or that of a rollout policy. Without either, uses the default strategy."));
         table.add(Route.get(CHANGE + "/vote", Permission.READ, "voteOnChange", this::vote)
                 .needs(Verb.READ)
                 .returns(200, VoteResponse.class)
@@ -156,25 +165,23 @@ public final class ChangeRoutes implements Routes {
         table.add(Route.post(CHANGE + "/rollout", Permission.PUBLISH, "rollOutChange", this::rollOut)
                 .needs(Verb.RELEASE)
                 .accepts(StartRolloutRequest.class)
+                .headers(ApiHeader.WARNING)
                 .returns(201, RolloutInfo.class)
                 .summary("Releases every edit by one rollout; the body is that of a rollout without files."
                         + " Without a strategy, the rollout that the author requested is used."
                         + " The change is RELEASING until the rollout ends, then RELEASED or APPROVED again."));
-        table.add(Route.post(
-                        CHANGE + "/rollback",
-                        Permission.PUBLISH,
-                        "rollbackChange",
-                        request -> toReply(changes.rollback(
-                                request.principal(), environment(request), id(request), FileRequests.message(request))))
+        table.add(DeliveryStatus.declareOn(
+                        Route.post(CHANGE + "/rollback", Permission.PUBLISH, "rollbackChange", this::rollback))
                 .query("message", "why, in your words")
                 .needs(Verb.ROLLBACK)
                 .returns(200, ChangeInfo.class)
-                .summary("Undoes it as a whole, in one transaction, as a new change."));
+                .returns(202, ChangeInfo.class)
+                .summary("Undoes it as a whole, as a new change, by the default strategy."));
     }
 
     private Reply create(Request request) {
         ChangeRequest body = request.json(ChangeRequest.class);
-        Change change = changes.create(
+        Change change = changes.createWithPlan(
                 request.principal(),
                 environment(request),
                 message(body),
@@ -203,8 +210,14 @@ public final class ChangeRoutes implements Routes {
                 limit,
                 request.query("reviewer").orElse(""));
         ChangeService.Page page = changes.list(request.principal(), environment(request), criteria);
+        List<String> outdated = changes.findOutdated(request.principal(), environment(request), page.changes());
         return Reply.json(
-                200, new ChangeList(page.changes().stream().map(ChangeJson::of).toList(), emptyToNull(page.before())));
+                200,
+                new ChangeList(
+                        page.changes().stream()
+                                .map(each -> ChangeJson.of(each, outdated.contains(each.id())))
+                                .toList(),
+                        emptyToNull(page.before())));
     }
 
     private static Set<ChangeState> states(String words) {
@@ -239,7 +252,21 @@ public final class ChangeRoutes implements Routes {
                 ? changes.releaseInEmergency(
                         request.principal(), environment(request), id(request), FileRequests.message(request))
                 : changes.release(request.principal(), environment(request), id(request));
-        return released.map(ChangeJson::of).toReply();
+        return released.map(ChangeJson::of)
+                .toReply()
+                .warning(changes.findStaleReferences(request.principal(), environment(request), released.result()));
+    }
+
+    private Reply rollback(Request request) {
+        ChangeRollback.Result result =
+                changes.rollback(request.principal(), environment(request), id(request), FileRequests.message(request));
+        return result.undo().map(ChangeJson::of).toReply().warning(result.warning());
+    }
+
+    private Reply close(Request request) {
+        String reason = FileRequests.message(request);
+        String note = "closed by " + request.principal().name() + (reason.isEmpty() ? "" : ": " + reason);
+        return toReply(changes.withdraw(request.principal(), environment(request), id(request), note));
     }
 
     private Reply vote(Request request) {
@@ -251,8 +278,9 @@ public final class ChangeRoutes implements Routes {
 
     private Reply rollOut(Request request) {
         StartRolloutRequest body = request.json(StartRolloutRequest.class);
-        RolloutRecord record = changes.rollOutAsPlanned(request.principal(), environment(request), id(request), body);
-        return Reply.json(201, RolloutJson.record(record));
+        Optional<String> warning = changes.checkRollout(request.principal(), environment(request), id(request), body);
+        RolloutRecord record = changes.rollOut(request.principal(), environment(request), id(request), body);
+        return Reply.json(201, RolloutJson.record(record)).warning(warning);
     }
 
     private Reply approve(Request request) {
@@ -274,7 +302,10 @@ public final class ChangeRoutes implements Routes {
         long due = request.queryTime("at", 0);
         if (due <= 0) throw FileRequests.invalid("at: missing (expected: as in 2026-12-24T18:00:00Z)");
         StartRolloutRequest rollout = request.json(StartRolloutRequest.class);
-        return toReply(changes.schedule(request.principal(), environment(request), id(request), due, rollout));
+        Optional<String> warning =
+                changes.checkRollout(request.principal(), environment(request), id(request), rollout);
+        return toReply(changes.schedule(request.principal(), environment(request), id(request), due, rollout))
+                .warning(warning);
     }
 
     private static Reply toReply(Change done) {

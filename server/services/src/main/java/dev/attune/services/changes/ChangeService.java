@@ -24,6 +24,7 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.StoredChanges.Held;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.imports.StaleReferences;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.Delivered;
@@ -31,25 +32,31 @@ import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
-import dev.attune.services.rollouts.RolloutRequest;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Changes: written, reviewed, released and rolled back as a whole. Callers must be allowed to do to every file of a change
  * what they do to it: else it looks as if it were not there. Each step bears their name. Thread-safe; blocks.
  */
 public final class ChangeService {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeService.class);
+    private static final int REFERENCE_CHECKS_MAX = 40;
+
     private final KeyspaceClient reads;
     private final WritePipeline pipeline;
     private final Audit audit;
@@ -57,6 +64,7 @@ public final class ChangeService {
     private final StoredChanges stored;
     private final ReviewReceipts receipts;
     private final ChangeReleases releases;
+    private final ChangeRollback rollback;
     private final ChangeScheduler scheduler;
     private final CommentStore comments;
     private final SecureRandom random = new SecureRandom();
@@ -70,6 +78,7 @@ public final class ChangeService {
         this.stored = new StoredChanges(reads, audit);
         this.receipts = new ReviewReceipts(reads);
         this.releases = new ChangeReleases(stored, reads, pipeline, rollouts, audit, clock);
+        this.rollback = new ChangeRollback(reads, pipeline, audit);
         this.scheduler = new ChangeScheduler(stored, releases, clock);
         this.comments = new CommentStore(reads, audit, clock);
     }
@@ -95,13 +104,27 @@ public final class ChangeService {
         }
     }
 
-    /** Writes a draft; every text is checked as if it were released. */
+    /**
+     * Writes a draft; every text is checked as if it were released.
+     *
+     * @param rollout the rollout that the approvals are to cover; null for the default
+     */
+    public Change create(
+            Principal caller,
+            String environment,
+            String message,
+            List<Text> given,
+            @Nullable StartRolloutRequest rollout) {
+        return createWithPlan(caller, environment, message, given, new ReleasePlan(rollout, 0, false, null, null));
+    }
+
+    /** Writes a draft that is to be released by the default strategy. */
     public Change create(Principal caller, String environment, String message, List<Text> given) {
-        return create(caller, environment, message, given, ReleasePlan.NONE);
+        return create(caller, environment, message, given, null);
     }
 
     /** Creates a draft with the rollout and the release time that its author requests. */
-    Change create(Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
+    Change createWithPlan(Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
         return storeDraft(caller, environment, freshId(), message, texts, plan);
     }
@@ -262,6 +285,15 @@ public final class ChangeService {
         return page.build();
     }
 
+    /** Returns the IDs of those changes that conflict with a newer release. */
+    public List<String> findOutdated(Principal caller, String environment, List<Change> changes) {
+        caller.require(List.of(Verb.READ), environment, "", "");
+        return changes.stream()
+                .filter(each -> releases.isOutdated(environment, each))
+                .map(Change::id)
+                .toList();
+    }
+
     /** One change. Fails with {@code NOT_FOUND}. */
     public Change get(Principal caller, String environment, String id) {
         return held(caller, Verb.READ, environment, id).change();
@@ -361,7 +393,7 @@ public final class ChangeService {
         return step(caller, Verb.APPROVE, environment, id, "change.reject", (flow, change) -> flow.reject(change, why));
     }
 
-    /** Rejects a change that its source no longer wants. Like reopening, this needs only the permission to edit. */
+    /** Closes a change that its author or its source no longer wants. Like reopening, this needs only the permission to edit. */
     public Change withdraw(Principal caller, String environment, String id, String why) {
         return step(caller, Verb.EDIT, environment, id, "change.reject", (flow, change) -> flow.reject(change, why));
     }
@@ -411,7 +443,7 @@ public final class ChangeService {
         return releases.voteOnDryRun(held);
     }
 
-    /** Starts the planned rollout of a change. Without one, delivers every edit by the default strategy of the environment. */
+    /** Releases a change as it was approved: by its planned rollout, its rollout policy or the default strategy of the environment. */
     public Delivered<Change> release(Principal caller, String environment, String id) {
         return releases.release(() -> held(caller, Verb.RELEASE, environment, id), caller.name());
     }
@@ -427,16 +459,38 @@ public final class ChangeService {
                     .forEach(each -> caller.require(held.change().file(environment, each), Verb.EMERGENCY));
             return held.inEmergency(FreeText.requireNoSecret("message", reason));
         };
-        return releases.release(change, caller.name());
+        Delivered<Change> released = releases.release(change, caller.name());
+        try {
+            comments.add(environment, id, caller.name(), "Emergency release: " + reason);
+        } catch (AttuneException e) {
+            // The history and the audit log have the reason too.
+            LOG.warn("event=emergency-comment-not-stored change={}", id, e);
+        }
+        return released;
     }
 
-    /** Brings every edit to the instances by one rollout; the change is released when that commits. */
-    public RolloutRecord rollOut(Principal caller, String environment, String id, RolloutRequest how) {
-        return releases.rollOut(environment, () -> held(caller, Verb.RELEASE, environment, id), caller.name(), how);
+    /** Returns a warning if a request has another strategy than the approved one. */
+    Optional<String> checkRollout(Principal caller, String environment, String id, StartRolloutRequest given) {
+        return held(caller, Verb.RELEASE, environment, id).isUnapproved(given)
+                ? Optional.of("The approval does not cover this strategy. From compatibility level 3, that is refused.")
+                : Optional.empty();
     }
 
-    /** Starts the rollout that the caller chooses, or else the one that the author requested. */
-    RolloutRecord rollOutAsPlanned(Principal caller, String environment, String id, StartRolloutRequest given) {
+    /** Returns a warning if other files still refer to a secret that a released change has replaced. */
+    Optional<String> findStaleReferences(Principal caller, String environment, Change change) {
+        return IntStream.range(0, Math.min(change.results().size(), REFERENCE_CHECKS_MAX))
+                .mapToObj(i -> StaleReferences.describe(
+                        reads,
+                        caller,
+                        change.file(environment, change.edits().get(i)),
+                        change.results().get(i).before(),
+                        change.results().get(i).after()))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** Starts the rollout that the caller chooses, or else the one that the author requested. The change is released when that commits. */
+    public RolloutRecord rollOut(Principal caller, String environment, String id, StartRolloutRequest given) {
         Supplier<Held> change = () -> held(caller, Verb.RELEASE, environment, id);
         Held held = change.get();
         return releases.rollOut(
@@ -446,12 +500,9 @@ public final class ChangeService {
                 ReleasePlan.toRequest(held.change(), held.requireApprovedRollout(given)));
     }
 
-    /**
-     * Undoes a released change as a whole, in one transaction and as a new change. Fails with {@code CONFLICT} naming the
-     * file when one was changed since.
-     */
-    public Change rollback(Principal caller, String environment, String id, String message) {
-        return releases.rollback(() -> held(caller, Verb.ROLLBACK, environment, id), freshId(), caller.name(), message);
+    /** Undoes a released change as a whole, as a new change. Fails with {@code CONFLICT} naming the file when one was changed since. */
+    public ChangeRollback.Result rollback(Principal caller, String environment, String id, String message) {
+        return rollback.run(() -> held(caller, Verb.ROLLBACK, environment, id), freshId(), caller.name(), message);
     }
 
     /** The change, when the caller may do this to every file of it. */

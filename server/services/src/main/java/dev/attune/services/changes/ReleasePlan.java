@@ -38,6 +38,10 @@ record ReleasePlan(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> reviewers) {
     static final ReleasePlan NONE = new ReleasePlan(null, 0, false, null, null);
 
+    /** Leaves the strategy to the rollout policy. */
+    static final StartRolloutRequest DEFAULT_ROLLOUT =
+            new StartRolloutRequest(null, null, null, null, null, null, null, null, null, null);
+
     private static final List<Function<StartRolloutRequest, @Nullable Object>> CHOICES = List.of(
             StartRolloutRequest::strategy,
             StartRolloutRequest::stages,

@@ -51,7 +51,10 @@ public final class SecretRoutes implements Routes {
         Principal caller = request.principal();
         String environment = FileRequests.name("environment", request.path("env"));
         String application = FileRequests.name("application", request.path("app"));
-        RotationResponse response = settings.environment(caller, environment).approvals() == 0
+        RotationResponse response = settings.environment(caller, environment)
+                                .forApplications(List.of(application))
+                                .approvals()
+                        == 0
                 ? release(caller, environment, application)
                 : submit(caller, environment, application);
         return Reply.json(200, response);

@@ -4,8 +4,10 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeDigest;
+import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.record.Records;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -48,6 +50,7 @@ final class StoredChanges {
     /**
      * A change as read, with what guards its next step.
      *
+     * @param rules the settings of the environment, with the approvals that the applications of the change need
      * @param emergency the reason to release it past approvals and freezes; otherwise null
      */
     record Held(
@@ -57,9 +60,10 @@ final class StoredChanges {
             EnvironmentSettings rules,
             long rulesRevision,
             ReleasePlan plan,
-            @Nullable String emergency) {
+            @Nullable String emergency,
+            CompatibilityLevel level) {
         Held withPlan(ReleasePlan next) {
-            return new Held(environment, change, revision, rules, rulesRevision, next, emergency);
+            return new Held(environment, change, revision, rules, rulesRevision, next, emergency, level);
         }
 
         Held inEmergency(String reason) {
@@ -70,7 +74,8 @@ final class StoredChanges {
                     EnvironmentSettings.NONE,
                     rulesRevision,
                     plan,
-                    reason);
+                    reason,
+                    level);
         }
 
         String digest(List<Bytes> texts) {
@@ -94,19 +99,24 @@ final class StoredChanges {
                 throw refuseOtherTime();
         }
 
-        /** Returns the rollout for a caller's request. Where approvals are required, the request cannot replace a requested strategy. */
+        /** Returns the rollout for a caller's request. Where approvals are required, the request cannot replace the approved strategy. */
         StartRolloutRequest requireApprovedRollout(StartRolloutRequest given) {
             if (change.editsCanary())
                 throw FileRequests.invalid(
                         "A change of a canary rule takes no rollout (expected: attune change release without options)");
-            if (rules.approvals() == 0 || !plan.hasStrategy()) return plan.resolve(given);
-            if (plan.contradicts(given))
+            boolean bound = plan.hasStrategy() || level.enables(CompatibilityLevel.Behavior.APPROVAL_BINDS_DEFAULT);
+            if (bound && isUnapproved(given))
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
                         "Change " + change.id()
                                 + " was approved with another rollout. Release it as requested, or ask for a new approval: attune change reopen "
                                 + environment + " " + change.id());
-            return plan.complete(given);
+            return rules.approvals() > 0 && plan.hasStrategy() ? plan.complete(given) : plan.resolve(given);
+        }
+
+        /** Returns whether a request has another strategy than the approvers have seen. */
+        boolean isUnapproved(StartRolloutRequest given) {
+            return rules.approvals() > 0 && (plan.hasStrategy() ? plan.contradicts(given) : given.replacesDefault());
         }
 
         private AttuneException refuseOtherTime() {
@@ -153,14 +163,19 @@ final class StoredChanges {
         KeyValue rules = found.get(1);
         KeyValue plan = found.get(2);
         if (change == null) throw new AttuneException(ErrorCode.NOT_FOUND, "There is no change of this id.");
+        Change decoded = Change.decode(change.value());
         return new Held(
                 environment,
-                Change.decode(change.value()),
+                decoded,
                 change.modRevision(),
-                rules == null ? EnvironmentSettings.NONE : EnvironmentSettings.decode(rules.value()),
+                (rules == null ? EnvironmentSettings.NONE : EnvironmentSettings.decode(rules.value()))
+                        .forApplications(decoded.edits().stream()
+                                .map(ChangeEdit::application)
+                                .toList()),
                 rules == null ? 0 : rules.modRevision(),
                 plan == null ? ReleasePlan.NONE : Records.read(plan.value(), ReleasePlan.class),
-                null);
+                null,
+                reads.compatibilityLevel());
     }
 
     /** Returns a filter for the changes that request the review of a user, in any letter case. An empty name selects all. */

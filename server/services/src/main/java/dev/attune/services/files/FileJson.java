@@ -155,7 +155,8 @@ public final class FileJson {
                     each,
                     history.gray().contains(each.release()),
                     outcome == null ? null : outcome.state().word(),
-                    history.rules().get(each.release())));
+                    history.rules().get(each.release()),
+                    history.emergencies().contains(each.release()) ? true : null));
         }
         return new ReleaseList(
                 history.revision(), positiveOrNull(history.current()), releases, positiveOrNull(history.before()));

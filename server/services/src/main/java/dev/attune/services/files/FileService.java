@@ -235,6 +235,7 @@ public final class FileService {
         long start = Math.max(1, end - limit);
         List<T> releases = new ArrayList<>();
         Set<Long> gray = new HashSet<>();
+        Set<Long> emergencies = new HashSet<>();
         Map<Long, Format> formats = new HashMap<>();
         ReleaseOutcomes outcomes = new ReleaseOutcomes(file, pointer);
         Map<Long, String> rules = new HashMap<>();
@@ -245,11 +246,13 @@ public final class FileService {
             formats.put(stored.release().number(), stored.formatOf(file.file()));
             releases.add(0, keep.apply(stored.release()));
             if (stored.gray()) gray.add(stored.release().number());
+            if (stored.emergency()) emergencies.add(stored.release().number());
         });
         Map<Long, ReleaseOutcome> resolved = outcomes.resolve(reads, ReadLevel.atLeast(found.revision), rollouts);
         return new ReleasePage<>(
                 releases,
                 gray,
+                emergencies,
                 resolved,
                 outcomes.activations(),
                 rules,

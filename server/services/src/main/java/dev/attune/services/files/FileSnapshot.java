@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pointer empty if the file has never existed
  * @param settings the stored settings, or those that a write is planned with
+ * @param environment the settings of the environment, with the approvals that the application needs
  * @param settingsRevision the revision of the stored settings; 0 for none
  * @param requestedType null unless a Nacos client writes the file; then the type that the client names, or empty
  */
@@ -62,7 +63,9 @@ public record FileSnapshot(
                 Optional.ofNullable(found.get(0)).map(Pointer::decode),
                 settings == null ? FileSettings.NONE : cache.decode(settings),
                 settings == null ? 0 : settings.modRevision(),
-                environment == null ? EnvironmentSettings.NONE : cache.environments.of(environment),
+                environment == null
+                        ? EnvironmentSettings.NONE
+                        : cache.environments.of(environment).forApplications(List.of(file.application())),
                 environment == null ? 0 : environment.modRevision(),
                 null);
     }

@@ -11,6 +11,7 @@ import java.util.Set;
  *
  * @param <T> what was kept of each release
  * @param gray numbers of those that were released to the instances of a gray rule only
+ * @param emergencies numbers of the emergency releases
  * @param outcomes whether each release was ever current, by its number
  * @param activations when promotions and rollouts made releases current, by release number; also for other pages
  * @param rules the gray rule that gives a release now, by its number
@@ -22,6 +23,7 @@ import java.util.Set;
 public record ReleasePage<T>(
         List<T> releases,
         Set<Long> gray,
+        Set<Long> emergencies,
         Map<Long, ReleaseOutcome> outcomes,
         Map<Long, Long> activations,
         Map<Long, String> rules,
@@ -32,6 +34,7 @@ public record ReleasePage<T>(
     public ReleasePage {
         releases = List.copyOf(releases);
         gray = Set.copyOf(gray);
+        emergencies = Set.copyOf(emergencies);
         outcomes = Map.copyOf(outcomes);
         activations = Map.copyOf(activations);
         rules = Map.copyOf(rules);

@@ -34,6 +34,7 @@ public enum ClusterFeature {
     THIRD_LEVEL(3, "Compatibility level 3"),
     DEPARTURES(3, "A rollout that drops or replaces instances"),
     VOTE_QUERIES(3, "A vote outside a rollout"),
+    APPLICATION_APPROVALS(3, "An approval rule for an application"),
     ;
 
     /** The level of this version. The first feature that is added after a release raises it. A member that announces none has level 0. */

@@ -13,6 +13,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.changes.ChangeJson;
 import dev.attune.services.rollouts.RolloutJson;
+import dev.attune.services.settings.SettingsJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,10 +49,15 @@ public final class OverviewRoutes implements Routes {
         List<PolicyInfo> policies = new ArrayList<>();
         List<OverviewResponse.RejectedRelease> rejections = new ArrayList<>();
         for (InEnvironment each : seen.environments()) {
-            environments.add(new OverviewResponse.Environment(each.name(), each.approvals(), each.applications()));
+            environments.add(new OverviewResponse.Environment(
+                    each.name(),
+                    each.rules().approvals(),
+                    each.applications(),
+                    SettingsJson.toResponse(each.rules()).applicationApprovals()));
             rollouts.addAll(each.rollouts());
             each.changes()
-                    .forEach(one -> changes.add(new OverviewResponse.OpenChange(ChangeJson.of(one), each.name())));
+                    .forEach(one -> changes.add(new OverviewResponse.OpenChange(
+                            ChangeJson.of(one, each.outdated().contains(one.id())), each.name())));
             policies.addAll(each.policies());
             for (Rejection one : each.rejections())
                 rejections.add(new OverviewResponse.RejectedRelease(

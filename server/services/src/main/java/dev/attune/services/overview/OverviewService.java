@@ -6,6 +6,7 @@ import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.changes.ChangeListLimit;
@@ -123,9 +124,11 @@ public final class OverviewService {
         List<String> applications = sources.files.summarize(caller, name).applications().stream()
                 .map(ApplicationSummaries.Summary::name)
                 .toList();
-        int approvals = sources.settings.environment(caller, name).approvals();
+        EnvironmentSettings rules = sources.settings.environment(caller, name);
+        List<String> outdated = sources.changes.findOutdated(caller, name, open.changes);
         List<Rejection> rejections = rejections(caller, name);
-        return new InEnvironment(name, applications, approvals, open.rollouts, open.changes, policies, rejections);
+        return new InEnvironment(
+                name, applications, rules, open.rollouts, open.changes, outdated, policies, rejections);
     }
 
     private List<Rejection> rejections(Principal caller, String environment) {

@@ -41,7 +41,8 @@ public record Batch(List<FileEdit> edits, ReleaseMetadata metadata, Clearance cl
             message = message.substring(0, message.offsetByCodePoints(0, lengthMax / 2)) + "…"
                     + message.substring(message.offsetByCodePoints(message.length(), 1 - lengthMax / 2));
         return new ReleaseMetadata(
-                metadata.author(), message, metadata.timeMillis(), edit.base(), rollout, metadata.kind());
+                        metadata.author(), message, metadata.timeMillis(), edit.base(), rollout, metadata.kind())
+                .withExemptions(metadata.exemptions());
     }
 
     /** Returns the failure of one file as the caller should see it. */

@@ -57,7 +57,13 @@ final class ContentParser {
             Document before = Document.stored(snapshot.file().file(), snapshot.format(), content, NodeLimits.parsing());
             content = (plaintext ? KeyEdits.apply(before, each) : SecretMarks.applyKeepingSecret(before, each)).bytes();
         }
-        return encrypt(snapshot.file(), snapshot.format(), content);
+        return encryptNext(snapshot, content, plaintext);
+    }
+
+    /** Encrypts the next content of a file. An overlay keeps the secret marks of its default file. */
+    private Document encryptNext(FileSnapshot snapshot, Bytes content, boolean plaintext) {
+        boolean inherits = !plaintext && level.get().enables(CompatibilityLevel.Behavior.OVERLAYS_KEEP_SECRETS);
+        return encrypt(snapshot.file(), snapshot.format(), inherits ? OverlaySecrets.mark(snapshot, content) : content);
     }
 
     /** Returns the current content with its secrets encrypted by the node's first key. */
@@ -74,11 +80,10 @@ final class ContentParser {
     /** Parses the whole next content of a file. Unless {@code plaintext} is set, a value that replaces a secret is encrypted too. */
     Document parse(FileSnapshot snapshot, Bytes content, boolean plaintext) {
         LIMITS.requireSize(content);
-        if (snapshot.current() == 0) return encrypt(snapshot.file(), snapshot.format(), content);
+        if (snapshot.current() == 0) return encryptNext(snapshot, content, plaintext);
         StoredRelease current = snapshot.readRelease(snapshot.current());
         Bytes filled = fillNamedSecrets(snapshot, current, content);
-        return encrypt(
-                snapshot.file(), snapshot.format(), plaintext ? filled : restoreMarks(snapshot, current, filled));
+        return encryptNext(snapshot, plaintext ? filled : restoreMarks(snapshot, current, filled), plaintext);
     }
 
     /** Parses the content of a canary rule, whose earlier content may have secrets of its own. */

@@ -2,7 +2,6 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.SecretMarks;
-import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.Pointer;
@@ -124,17 +123,19 @@ public final class ReleaseGate {
                 : file.cluster() + "/";
         String path = file.application() + "/" + overlay + file.file();
         String address = file.environment() + "/" + path;
-        String create = "attune change create " + file.environment() + " --submit ";
         if (edit instanceof FileEdit.ReleaseCanary release)
             return "attune canary release " + address + " " + release.ruleName() + " --submit";
         if (edit instanceof FileEdit.OfCanary canary)
             return "attune canary set " + address + " " + canary.ruleName() + " --submit";
-        if (edit instanceof FileEdit.Delete) return create + "--delete " + path;
-        if (!(edit instanceof FileEdit.EditKeys keys)) return create + "--put " + path + "=LOCAL";
+        if (edit instanceof FileEdit.RollBack back)
+            return "attune rollback " + address + " " + back.release() + " --submit";
+        if (edit instanceof FileEdit.Delete)
+            return "attune change create " + file.environment() + " --submit --delete " + path;
+        if (!(edit instanceof FileEdit.EditKeys keys)) return "attune put " + address + " -f LOCAL --submit";
         KeyEdit first = keys.keys().get(0);
-        if (first.value() == null || first.profile() != null) return "attune edit " + address;
-        return create + "--set " + path + ":" + first.key() + "="
-                + (SecretMarks.isSecret(first.value()) ? SecretSyntax.MARK : "") + "VALUE";
+        String key = address + " " + first.key() + (first.profile() == null ? "" : " --profile " + first.profile());
+        if (first.value() == null) return "attune unset " + key + " --submit";
+        return "attune set " + key + (SecretMarks.isSecret(first.value()) ? " --secret" : "") + " -f - --submit";
     }
 
     /** Returns the audit records and the notification of an emergency release. */
@@ -178,7 +179,8 @@ public final class ReleaseGate {
                             warnings.stream(),
                             plan.files().stream().flatMap(each -> RollbackSecrets.describe(each.resolved()).stream()))
                     .limit(WARNINGS_MAX)
-                    .reduce((one, other) -> one + " " + other);
+                    .reduce((one, other) -> one + " " + other)
+                    .map(text -> text.replaceAll("[^ -~]", "?"));
         }
 
         /** Returns the most careful of the rollout policies that name a changed key. */
@@ -273,8 +275,11 @@ public final class ReleaseGate {
                     failures.put(edit.file(), plan.batch().describe(edit.file(), e));
                 }
             }
-            if (plan.batch().metadata().has(Exemption.EMERGENCY) && !operations.isEmpty())
-                operations.addAll(recordEmergency(plan.batch().metadata(), moves));
+            if (metadata().has(Exemption.EMERGENCY) && !operations.isEmpty()) {
+                operations.addAll(recordEmergency(metadata(), moves));
+                plan.files().forEach(each -> EmergencyValues.planRecord(each, metadata())
+                        .ifPresent(operations::add));
+            }
             return new PlannedWrites(moves, List.copyOf(conditions), operations, failures, null);
         }
     }

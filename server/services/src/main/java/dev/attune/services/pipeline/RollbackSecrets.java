@@ -1,8 +1,10 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +41,7 @@ final class RollbackSecrets {
         StoredRelease release = snapshot.readRelease(number);
         Map<String, String> values = new TreeMap<>(release.bindings());
         values.putAll(ProfileKeys.read(
-                        file, release.formatOf(file), release.release().text())
+                        file, release.formatOf(file), release.release().text(), NodeLimits.parsing())
                 .orElseGet(() -> Map.of(file, TextFile.shown(release.release().text()))));
         Map<String, List<String>> secrets = new TreeMap<>();
         values.forEach((name, value) -> secrets.put(name, Secrets.tokens(value)));

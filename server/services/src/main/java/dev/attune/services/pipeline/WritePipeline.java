@@ -8,6 +8,7 @@ import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
@@ -225,6 +226,20 @@ public final class WritePipeline {
     public PlannedWrites prepareValidEdits(Batch batch) {
         return transactions.run(
                 view -> awaitTurn(view, gate.admit(plan(view, batch))).toValidWrites(0));
+    }
+
+    /** Returns the warnings about the rollbacks among these edits. Returns none for a refusal, which the write reports. */
+    public Optional<String> describeRollbacks(List<FileEdit> edits, ReleaseMetadata metadata) {
+        List<FileEdit> rollbacks =
+                edits.stream().filter(FileEdit.RollBack.class::isInstance).toList();
+        if (rollbacks.isEmpty()) return Optional.empty();
+        try {
+            Batch batch = new Batch(rollbacks, metadata, Clearance.ROLLOUT);
+            return transactions.run(view -> admitWithoutWaiting(view, batch).describeRollback());
+        } catch (AttuneException e) {
+            if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
+            return Optional.empty();
+        }
     }
 
     /** Returns the rollout policy that a valid batch must follow. */

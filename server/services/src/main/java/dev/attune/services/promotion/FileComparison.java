@@ -1,6 +1,7 @@
 package dev.attune.services.promotion;
 
 import dev.attune.access.FilePermissions;
+import dev.attune.api.ApiValues;
 import dev.attune.api.promotion.CompareResponse;
 import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteResponse;
@@ -31,14 +32,17 @@ import dev.attune.services.files.FileView;
 import dev.attune.services.files.ReleaseDiff;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.promotion.FilePairReader.Side;
+import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -199,15 +203,26 @@ final class FileComparison {
      * The promotion of one file.
      *
      * @param put null if nothing is copied
+     * @param copiedSecrets the names of the secrets whose values are copied
      */
-    record Plan(PromoteResponse.File description, FileEdit.@Nullable PutEncrypted put) {}
+    record Plan(PromoteResponse.File description, FileEdit.@Nullable PutEncrypted put, List<String> copiedSecrets) {}
 
     /**
      * What a request selects.
      *
      * @param namesFile whether the source of the request is this one file
+     * @param copySecrets whether the values of secrets are copied although no key names them
+     * @param emergency the protected values of the target; null for none
+     * @param undoEmergency the keys among them that may be undone
      */
-    record Selection(KeyPatterns keys, boolean prune, boolean namesFile, CompatibilityLevel level) {}
+    record Selection(
+            KeyPatterns keys,
+            boolean prune,
+            boolean namesFile,
+            boolean copySecrets,
+            @Nullable EmergencyValues emergency,
+            List<String> undoEmergency,
+            CompatibilityLevel level) {}
 
     /** Plans the promotion of the keys that the selection matches, or of all keys if it has no patterns. */
     Plan plan(Selection selection) {
@@ -231,6 +246,8 @@ final class FileComparison {
 
     private static boolean isCopiedUnnamed(KeyPromotion promotion, KeyDifference difference, Selection selection) {
         if (isSecret(difference.target()) && selection.level.enables(Behavior.PROMOTION_KEEPS_SECRETS)) return false;
+        // Without its value, the secret would only empty the key of the target.
+        if (isSecret(difference.source()) && difference.target() != null && !selection.copySecrets) return false;
         if (difference.kind() != DifferenceKind.TARGET_ONLY) return difference.kind() != DifferenceKind.NOT_COMPARED;
         return selection.prune
                 || promotion.isInSurplusElement(difference)
@@ -238,18 +255,13 @@ final class FileComparison {
     }
 
     private Plan planWholeFile(Selection selection) {
-        DifferenceKind kind = kind();
         boolean targetHasSecrets = to != null && !Secrets.tokens(to.text()).isEmpty();
-        boolean keepsSecrets = kind == DifferenceKind.NOT_COMPARED
+        boolean keepsSecrets = (kind() == DifferenceKind.NOT_COMPARED && selection.copySecrets)
                 || (targetHasSecrets
                         && !selection.namesFile
                         && selection.level.enables(Behavior.PROMOTION_KEEPS_SECRETS));
         if (from == null || !selection.keys.patterns().isEmpty() || isEnvironmentSpecific() || keepsSecrets)
-            return createPlan(
-                    null,
-                    List.of(),
-                    List.of(new ComparedKey("*", "", kind.word(), null, null, keepsSecrets, isEnvironmentSpecific())),
-                    selection);
+            return skipFile(keepsSecrets, selection);
         if (targetHasSecrets && Secrets.tokens(from.text()).isEmpty())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
@@ -259,22 +271,68 @@ final class FileComparison {
 
     private Plan createPlan(
             @Nullable Document content, List<ComparedKey> copied, List<ComparedKey> skipped, Selection selection) {
-        Coordinate file = target.file();
+        if (content == null) return new Plan(describePlan(null, copied, skipped, List.of()), null, List.of());
+        Set<String> named = differences.stream()
+                .filter(each ->
+                        each.source() != null && selection.keys.patterns().contains(each.key()))
+                .flatMap(each ->
+                        Secrets.tokens(Objects.requireNonNull(each.source()).value()).stream())
+                .collect(Collectors.toSet());
+        Bytes current = to == null ? Bytes.EMPTY : to.bytes();
+        SecretTransfer transfer = SecretTransfer.plan(
+                secrets,
+                target.file(),
+                content.format(),
+                content.bytes(),
+                current,
+                secret -> selection.copySecrets || named.contains(secret));
+        // Only the values of its secrets differ.
+        if (promotion == null
+                && transfer.content().equals(current)
+                && !content.bytes().equals(current)) return skipFile(true, selection);
         FileEdit.PutEncrypted put =
-                content == null ? null : encryptForTarget(content, planSettings(content, selection));
-        return new Plan(
-                new PromoteResponse.File(
-                        file.application(),
-                        file.cluster(),
-                        file.file(),
-                        target.release(),
-                        put != null,
-                        copied,
-                        skipped,
-                        put == null ? List.of() : listChangedLines(),
-                        put == null ? null : TextFile.shown(put.content()),
-                        put == null ? null : FileJson.encodeUnlessUtf8(put.content())),
-                put);
+                encryptForTarget(content.format(), transfer.content(), planSettings(content, selection));
+        List<String> warnings = new ArrayList<>();
+        if (selection.emergency != null)
+            selection
+                    .emergency
+                    .checkUndo(
+                            content.format(),
+                            to == null ? null : current,
+                            put.content(),
+                            selection.undoEmergency,
+                            selection.level)
+                    .ifPresent(warnings::add);
+        transfer.describeUnset().ifPresent(warnings::add);
+        if (!transfer.copied().isEmpty())
+            warnings.add(
+                    "copies secrets of " + source.file().environment() + ": " + String.join(", ", transfer.copied()));
+        return new Plan(describePlan(put, copied, skipped, warnings), put, transfer.copied());
+    }
+
+    private Plan skipFile(boolean forSecrets, Selection selection) {
+        ComparedKey whole = new ComparedKey("*", "", kind().word(), null, null, forSecrets, isEnvironmentSpecific());
+        return createPlan(null, List.of(), List.of(whole), selection);
+    }
+
+    private PromoteResponse.File describePlan(
+            FileEdit.@Nullable PutEncrypted put,
+            List<ComparedKey> copied,
+            List<ComparedKey> skipped,
+            List<String> warnings) {
+        Coordinate file = target.file();
+        return new PromoteResponse.File(
+                file.application(),
+                file.cluster(),
+                file.file(),
+                target.release(),
+                put != null,
+                copied,
+                skipped,
+                put == null ? List.of() : listChangedLines(),
+                put == null ? null : TextFile.shown(put.content()),
+                put == null ? null : FileJson.encodeUnlessUtf8(put.content()),
+                ApiValues.emptyToNull(warnings));
     }
 
     /** A new file gets the settings of the source, or at least its format. Returns null if the target's settings stay. */
@@ -289,19 +347,18 @@ final class FileComparison {
         return after.equals(before) ? null : new SettingsEdit(before, after);
     }
 
-    private FileEdit.PutEncrypted encryptForTarget(Document content, @Nullable SettingsEdit settings) {
+    private FileEdit.PutEncrypted encryptForTarget(
+            Format sourceFormat, Bytes content, @Nullable SettingsEdit settings) {
         Coordinate file = target.file();
         Format format = target.settings().formatOf(file.file());
-        if (format != content.format()
-                && (to != null || !target.settings().format().isEmpty()))
+        if (format != sourceFormat && (to != null || !target.settings().format().isEmpty()))
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "format: " + format.word() + " (expected: "
-                            + content.format().word() + ", as in the source)");
+                    "format: " + format.word() + " (expected: " + sourceFormat.word() + ", as in the source)");
         Set<String> supplied = new HashSet<>();
         Bytes reencrypted =
-                secrets.reencryptFrom(source.file().environment(), file, content.bytes(), permissions, supplied::add);
-        Document encrypted = secrets.encrypt(file, content.format(), reencrypted);
+                secrets.reencryptFrom(source.file().environment(), file, content, permissions, supplied::add);
+        Document encrypted = secrets.encrypt(file, sourceFormat, reencrypted);
         supplied.addAll(encrypted.suppliedSecrets());
         return new FileEdit.PutEncrypted(file, target.release(), encrypted.bytes(), settings, supplied);
     }

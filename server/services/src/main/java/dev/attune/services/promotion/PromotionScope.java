@@ -16,7 +16,8 @@ public record PromotionScope(String from, String to, String application, String 
     }
 
     boolean includes(Coordinate address) {
-        return (cluster.isEmpty() || cluster.equals(address.cluster()))
+        return (application.isEmpty() || application.equals(address.application()))
+                && (cluster.isEmpty() || cluster.equals(address.cluster()))
                 && (file.isEmpty() || file.equals(address.file()));
     }
 

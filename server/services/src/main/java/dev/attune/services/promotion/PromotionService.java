@@ -8,6 +8,7 @@ import dev.attune.api.promotion.CompareResponse;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
 import dev.attune.config.change.Change;
+import dev.attune.config.format.Format;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyPatterns;
 import dev.attune.config.settings.CompatibilityLevel;
@@ -19,28 +20,43 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
+import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.ChangeService;
-import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
+import dev.attune.services.files.FileView;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.publish.FileServices;
+import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
-import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Compares two environments and promotes their differences as one change request. Thread-safe; blocks. */
 public final class PromotionService {
     private static final int PATTERNS_MAX = 1000;
+    private static final int ORIGINS_MAX = 20;
+    private static final Pattern CHANGE_SUFFIX = Pattern.compile(" \\(change \\w+\\)$");
     private static final long RESPONSE_CHARACTERS_MAX =
             Math.min(8 << 20, MemoryBudget.ofHeap().readBytesMax());
 
+    private final KeyspaceClient store;
+    private final SecretReadLog secretReads;
     private final FileService files;
     private final FilePairReader reader;
     private final WritePipeline pipeline;
@@ -48,18 +64,19 @@ public final class PromotionService {
     private final PromotionReleaser releaser;
 
     public PromotionService(
-            FileService files,
+            KeyspaceClient store,
+            FileServices files,
             SettingsService settings,
             ChangeService changes,
-            WritePipeline pipeline,
-            DeclaredValues declared,
             Secrets secrets,
-            Clock clock) {
-        this.files = files;
-        this.reader = new FilePairReader(files, settings, declared);
-        this.pipeline = pipeline;
+            Audit audit) {
+        this.store = store;
+        this.files = files.reader();
+        this.reader = new FilePairReader(files.reader(), settings, files.declared());
+        this.pipeline = files.pipeline();
         this.secrets = secrets;
-        this.releaser = new PromotionReleaser(settings, changes, pipeline, clock);
+        this.secretReads = new SecretReadLog(store, audit);
+        this.releaser = new PromotionReleaser(store, settings, changes, pipeline, audit);
     }
 
     /** Returns the differences. Fails with {@code NOT_FOUND} if the source has no file in the scope. */
@@ -93,18 +110,28 @@ public final class PromotionService {
                 orEmpty(request.file())));
         caller.require(List.of(Verb.EDIT), environment, scope.application(), scope.file());
         validate(request);
-        KeyPatterns keys = new KeyPatterns(orEmpty(request.keys()));
-        var selection = new FileComparison.Selection(
-                keys, Boolean.TRUE.equals(request.prune()), !scope.file().isEmpty(), pipeline.compatibilityLevel());
-        Set<String> unmatched = new LinkedHashSet<>(keys.patterns());
+        Map<Coordinate, EmergencyValues> emergencies = EmergencyValues.list(store, environment, ReadLevel.LINEARIZABLE);
+        PromotionPlan plan = plan(caller, scope, request, emergencies);
+        if (!"dry-run".equals(request.mode())) emergencies.values().forEach(each -> settle(caller, scope, each));
+        return execute(caller, plan, request);
+    }
+
+    private PromotionPlan plan(
+            Principal caller,
+            PromotionScope scope,
+            PromoteRequest request,
+            Map<Coordinate, EmergencyValues> emergencies) {
+        Set<String> unmatched = new LinkedHashSet<>(orEmpty(request.keys()));
         List<FileComparison.Plan> plans = new ArrayList<>();
+        Map<Long, String> origins = new TreeMap<>(Comparator.reverseOrder());
         StringBuilder basis = new StringBuilder(scope.from());
         AtomicLong size = new AtomicLong();
         reader.read(caller, scope, (source, target) -> {
             FileComparison comparison = new FileComparison(source, target, secrets, caller.rights());
             unmatched.removeIf(comparison::hasKey);
             if (comparison.kind() == DifferenceKind.EQUAL) return;
-            FileComparison.Plan plan = planFile(comparison, target.file(), selection);
+            FileComparison.Plan plan =
+                    planFile(comparison, target.file(), select(request, emergencies.get(target.file())));
             if (plan.put() != null) {
                 caller.require(target.file(), Verb.EDIT);
                 requireAccepted(caller, source, request);
@@ -113,6 +140,10 @@ public final class PromotionService {
                         source.release(),
                         target.release(),
                         plan.description().keys()));
+                if (!plan.copiedSecrets().isEmpty()) basis.append(plan.copiedSecrets());
+                Release origin = Objects.requireNonNull(source.view()).release();
+                String message = CHANGE_SUFFIX.matcher(origin.message()).replaceFirst("");
+                if (!message.isBlank() && origins.size() < ORIGINS_MAX) origins.put(origin.revision(), message);
             }
             countSize(plan.description(), size);
             if (plan.put() != null || !plan.description().skipped().isEmpty()) plans.add(plan);
@@ -121,7 +152,38 @@ public final class PromotionService {
             throw new AttuneException(
                     ErrorCode.NOT_FOUND,
                     "Neither environment has the key " + unmatched.iterator().next() + " in " + scope.file() + ".");
-        return execute(caller, new PromotionPlan(scope, plans, Digests.sha256(Bytes.utf8(basis.toString()))), request);
+        return new PromotionPlan(
+                scope,
+                plans,
+                origins.values().stream().distinct().toList(),
+                Digests.sha256(Bytes.utf8(basis.toString())));
+    }
+
+    private FileComparison.Selection select(PromoteRequest request, @Nullable EmergencyValues emergency) {
+        CompatibilityLevel level = pipeline.compatibilityLevel();
+        return new FileComparison.Selection(
+                new KeyPatterns(orEmpty(request.keys())),
+                Boolean.TRUE.equals(request.prune()),
+                !orEmpty(request.file()).isEmpty(),
+                Boolean.TRUE.equals(request.copySecrets()) || !level.enables(CompatibilityLevel.Behavior.SECRETS_STAY),
+                emergency,
+                orEmpty(request.undoEmergency()),
+                level);
+    }
+
+    /** Ends the protection of the emergency values that the source has too. */
+    private void settle(Principal caller, PromotionScope scope, EmergencyValues emergency) {
+        Coordinate source = scope.toSource(emergency.file());
+        if (!scope.includes(source)
+                || !caller.rights().allows(Verb.EDIT, emergency.file())
+                || !caller.rights().allows(Verb.READ, source)) return;
+        try {
+            FileView view = files.read(caller, source, ReadLevel.STALE);
+            emergency.settle(store, view.format(), view.release().text());
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) throw e;
+            emergency.settle(store, Format.BINARY, null);
+        }
     }
 
     /** A release can be current although its instances reject it, for example if none of them voted in time. */
@@ -164,7 +226,12 @@ public final class PromotionService {
 
     private Delivered<PromoteResponse> execute(Principal caller, PromotionPlan plan, PromoteRequest request) {
         List<FileEdit.PutEncrypted> puts = plan.puts();
-        if (puts.isEmpty()) return Delivered.atOnce(plan.toResponse("unchanged", null, null));
+        if (puts.isEmpty()) {
+            boolean releases = request.mode() == null || request.mode().equals("release");
+            List<String> withdrawn =
+                    releases ? releaser.withdrawObsolete(caller, plan, request).withdrawn() : List.of();
+            return Delivered.atOnce(plan.toResponse("unchanged", null, null, withdrawn));
+        }
         if (request.digest() != null && !request.digest().equals(plan.digest()))
             throw new AttuneException(
                     ErrorCode.CONFLICT, "A file was released after the plan was made. Review the new plan.");
@@ -176,8 +243,12 @@ public final class PromotionService {
                             + " with <= " + Change.BYTES_MAX + " bytes; promote one "
                             + (plan.scope().application().isEmpty() ? "application" : "file") + " at a time)");
         pipeline.prepare(plan.toDryRun());
+        // Even a dry run returns the secrets encrypted for the target.
+        for (FileComparison.Plan each : plan.files())
+            if (each.put() != null)
+                secretReads.recordCopy(caller, plan.scope().from(), each.put().file(), each.copiedSecrets());
         return "dry-run".equals(request.mode())
-                ? Delivered.atOnce(plan.toResponse("planned", null, null))
+                ? Delivered.atOnce(plan.toResponse("planned", null, null, List.of()))
                 : releaser.release(caller, plan, request);
     }
 }

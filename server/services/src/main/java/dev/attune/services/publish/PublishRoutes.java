@@ -103,7 +103,7 @@ public final class PublishRoutes implements Routes {
         Reply reply = published(done, WriteRequests.warnOfJoinedLines(request));
         for (String warning : publisher.findLevelWarnings(request.principal(), FileRequests.coordinate(request), done))
             reply = reply.warning(Optional.of(warning));
-        return reply;
+        return reply.warning(findStaleReferences(request, done));
     }
 
     private Reply setKey(Request request) {
@@ -113,9 +113,14 @@ public final class PublishRoutes implements Routes {
                 request.principal(), FileRequests.coordinate(request), readKeyEdit(request, value), options);
         // Most values are one line. A long one may be a certificate whose lines were joined.
         return published(
-                done,
-                WriteRequests.warnOfJoinedLines(request)
-                        .filter(warning -> value.length() > LINE_LENGTH || value.contains("-----BEGIN")));
+                        done,
+                        WriteRequests.warnOfJoinedLines(request)
+                                .filter(warning -> value.length() > LINE_LENGTH || value.contains("-----BEGIN")))
+                .warning(findStaleReferences(request, done));
+    }
+
+    private Optional<String> findStaleReferences(Request request, PublishResult done) {
+        return publisher.findStaleReferences(request.principal(), FileRequests.coordinate(request), done);
     }
 
     private static KeyEdit readKeyEdit(Request request, @Nullable String value) {
@@ -140,8 +145,10 @@ public final class PublishRoutes implements Routes {
         if (to < 1) throw FileRequests.invalid("to: missing (expected: the number of a release)");
         Coordinate file = FileRequests.coordinate(request);
         Optional<String> warning = publisher.checkRollback(request.principal(), file, to, FileRequests.force(request));
-        PublishResult done = publisher.rollback(request.principal(), file, to, readOptions(request));
-        return published(done).warning(warning);
+        WriteOptions options = readOptions(request);
+        Optional<String> effect = publisher.describeRollback(request.principal(), file, to, options);
+        PublishResult done = publisher.rollback(request.principal(), file, to, options);
+        return published(done).warning(warning).warning(effect).warning(findStaleReferences(request, done));
     }
 
     private Reply delete(Request request) {

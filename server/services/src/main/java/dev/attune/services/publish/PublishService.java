@@ -3,6 +3,7 @@ package dev.attune.services.publish;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -10,6 +11,7 @@ import dev.attune.model.config.Release;
 import dev.attune.services.files.FileListing;
 import dev.attune.services.files.FileService;
 import dev.attune.services.imports.DependencyCheck;
+import dev.attune.services.imports.StaleReferences;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.CheckResult;
@@ -128,6 +130,21 @@ public final class PublishService {
     Optional<String> checkDeletion(Principal caller, Coordinate file, boolean force) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
         return new DependencyCheck(store, file, force).checkDeletion();
+    }
+
+    /** Returns what the gate says about a rollback, such as the secrets that it changes. */
+    Optional<String> describeRollback(Principal caller, Coordinate file, long number, WriteOptions options) {
+        caller.require(file, Verb.ROLLBACK);
+        return pipeline.describeRollbacks(
+                List.of(new FileEdit.RollBack(file, ReleaseMetadata.ANY_BASE, number)),
+                options.toMetadata(caller, file, clock));
+    }
+
+    /** Returns a warning that names the files whose references still have a secret that this release has replaced. */
+    Optional<String> findStaleReferences(Principal caller, Coordinate file, PublishResult done) {
+        Release release = done.release();
+        if (!done.created() || !SecretSyntax.mayHaveEncrypted(release.text())) return Optional.empty();
+        return StaleReferences.describe(store, caller, file, release.parent(), release.number());
     }
 
     /** Returns the warning for a rollback; see {@link DependencyCheck}. */

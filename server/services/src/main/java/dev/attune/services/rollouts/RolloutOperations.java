@@ -5,6 +5,8 @@ import dev.attune.config.instance.FleetView;
 import dev.attune.config.release.Cohort;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.Json;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
@@ -41,6 +43,7 @@ import dev.attune.services.outcomes.RolloutHistory;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.WritePipeline;
@@ -125,6 +128,21 @@ public final class RolloutOperations {
         if (request.taken() == RolloutRequest.Taken.OVERRIDE)
             started.awaited.forEach(each -> override(started.record, each));
         return started.record;
+    }
+
+    /** Returns the warnings about the rollbacks among these edits. */
+    Optional<String> describeRollbacks(List<FileEdit> edits, String who) {
+        return pipeline.describeRollbacks(
+                edits, new ReleaseMetadata(who, "", clock.millis(), ReleaseMetadata.ANY_BASE));
+    }
+
+    /** Returns the strategy of the writes that name none. */
+    WriteStrategy findDefaultStrategy(String environment) {
+        return reads.one(EnvironmentSettings.key(environment), ReadLevel.LINEARIZABLE)
+                .map(stored -> EnvironmentSettings.decode(stored.value()))
+                .orElse(EnvironmentSettings.NONE)
+                .delivery()
+                .strategyAt(reads.compatibilityLevel());
     }
 
     /** A new rollout, and the running ones that it waits for. */

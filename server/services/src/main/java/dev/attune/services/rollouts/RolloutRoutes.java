@@ -9,6 +9,7 @@ import dev.attune.api.rollouts.RolloutList;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.instance.FleetView;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -24,6 +25,7 @@ import dev.attune.rollout.record.Target;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.instances.InstanceJson;
 import dev.attune.services.outcomes.RolloutHistory;
+import dev.attune.services.pipeline.FileEdit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -52,6 +54,7 @@ public final class RolloutRoutes implements Routes {
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .query("wait", "answer when it has ended, at the latest after so many seconds, at most 30")
                 .accepts(StartRolloutRequest.class)
+                .headers(ApiHeader.WARNING)
                 .returns(201, RolloutResponse.class)
                 .summary("Writes releases and rolls them out to the instances."));
         table.add(Route.get(ALL, Permission.READ, "listRollouts", this::list)
@@ -74,10 +77,11 @@ public final class RolloutRoutes implements Routes {
                 .summary("What each targeted instance did, and which connected ones are not asked."));
         table.add(Route.post(ONE + "/rollback", Permission.PUBLISH, "rollbackRollout", this::rollBack)
                 .query("message", "why, in your words")
+                .query("strategy", "checked, immediate or atomic; the default of the environment when absent")
+                .headers(ApiHeader.WARNING)
                 .needs(Verb.ROLLBACK)
                 .returns(201, RolloutInfo.class)
-                .summary(
-                        "Returns all files of a completed rollout to their former releases, by an immediate rollout."));
+                .summary("Returns all files of a completed rollout to their former releases, by a new rollout."));
         command(table, RolloutControl.Kind.PAUSE, "pauseRollout", "Goes no further; still goes back by itself.");
         command(table, RolloutControl.Kind.RESUME, "resumeRollout", "Goes on.");
         command(table, RolloutControl.Kind.PROMOTE, "promoteRollout", "Begins the next stage at once.");
@@ -101,39 +105,49 @@ public final class RolloutRoutes implements Routes {
                 .summary(summary));
     }
 
-    private RolloutRecord start(Request request) {
+    private RolloutService.Started start(Request request) {
         StartRolloutRequest body = request.json(StartRolloutRequest.class);
         String environment = environment(request);
         String message = body.message() == null ? "" : body.message();
         if (message.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
         var reader = new RolloutRequestReader(body);
-        return rollouts.start(request.principal(), environment, reader.toRequest(message), reader.toEdits(environment));
+        RolloutRequest how = reader.toRequest(message);
+        List<FileEdit> edits = reader.toEdits(environment);
+        Optional<String> warning = rollouts.describeRollbacks(request.principal(), edits);
+        return new RolloutService.Started(rollouts.start(request.principal(), environment, how, edits), warning);
     }
 
     private Reply rollBack(Request request) {
-        var immediate = new StartRolloutRequest(null, null, "immediate", null, null, null, null, null, null, null);
-        RolloutRequest how = new RolloutRequestReader(immediate).toRequest(FileRequests.message(request));
-        RolloutRecord record = rollouts.rollBack(request.principal(), environment(request), number(request), how);
-        return Reply.json(201, RolloutJson.record(record));
+        RolloutService.Started started = rollouts.rollBack(
+                request.principal(),
+                environment(request),
+                number(request),
+                request.query("strategy").orElse(null),
+                FileRequests.message(request));
+        return Reply.json(201, RolloutJson.record(started.record())).warning(started.warning());
     }
 
     /** Starts a rollout, and waits for its end if the request asks for that. */
     private CompletableFuture<Reply> startAndWait(Request request) {
         long wait = waitMillis(request);
-        Principal caller = request.principal();
         return request.onWorker(() -> start(request))
-                .thenCompose(record -> wait == 0
-                        ? Reply.json(201, new RolloutResponse(RolloutJson.record(record), null, null, null, null))
-                                .now()
-                        : afterStep(
-                                request,
-                                record.number(),
-                                Long.MAX_VALUE,
-                                () -> Reply.json(
-                                        201,
-                                        RolloutJson.toResponse(
-                                                rollouts.get(caller, record.environment(), record.number()),
-                                                List.of()))));
+                .thenCompose(started -> respondToStart(request, started.record(), wait)
+                        .thenApply(reply -> reply.warning(started.warning())));
+    }
+
+    private CompletableFuture<Reply> respondToStart(Request request, RolloutRecord record, long wait) {
+        Principal caller = request.principal();
+        return wait == 0
+                ? Reply.json(201, new RolloutResponse(RolloutJson.record(record), null, null, null, null))
+                        .now()
+                : afterStep(
+                        request,
+                        record.number(),
+                        Long.MAX_VALUE,
+                        () -> Reply.json(
+                                201,
+                                RolloutJson.toResponse(
+                                        rollouts.get(caller, record.environment(), record.number()), List.of())));
     }
 
     /** Waits for a rollout without holding a thread, and then computes the response. */

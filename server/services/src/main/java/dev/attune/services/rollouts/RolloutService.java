@@ -3,6 +3,7 @@ package dev.attune.services.rollouts;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.rollouts.StageAssessment;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.instance.FleetView;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -16,8 +17,10 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.outcomes.RolloutHistory;
 import dev.attune.services.pipeline.FileEdit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rollouts for callers, who must be allowed to do to every file of a rollout what they do to it: else it looks as if it
@@ -47,20 +50,42 @@ public final class RolloutService {
     /**
      * Returns the files of a committed rollout to their former releases, by a new rollout. Deleting a file that the rollout
      * created needs the permissions of a deletion. Fails with {@code CONFLICT} if a file has changed since.
+     *
+     * @param strategy null for the default of the environment
      */
-    RolloutRecord rollBack(Principal caller, String environment, long number, RolloutRequest how) {
+    Started rollBack(Principal caller, String environment, long number, @Nullable String strategy, String message) {
         Rollout rollout = allowed(caller, Verb.ROLLBACK, environment, number);
         if (rollout.record().plan().onlyRestarts())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
         if (rollout.record().phase() != Phase.COMMITTED)
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be rolled back.");
-        return begin(
-                caller,
-                environment,
-                how.with(how.strategy(), rollout.record().plan().restarts()),
-                rollout.record().plan().files().stream()
-                        .map(RolloutService::reverse)
-                        .toList());
+        String word =
+                strategy == null ? rollouts.findDefaultStrategy(environment).word() : strategy;
+        RolloutRequest how = new RolloutRequestReader(
+                        new StartRolloutRequest(null, null, word, null, null, null, null, null, null, null))
+                .toRequest(message);
+        List<FileEdit> edits = rollout.record().plan().files().stream()
+                .map(RolloutService::reverse)
+                .toList();
+        Optional<String> warning = describeRollbacks(caller, edits);
+        return new Started(
+                begin(
+                        caller,
+                        environment,
+                        how.with(how.strategy(), rollout.record().plan().restarts()),
+                        edits),
+                warning);
+    }
+
+    /** A new rollout, and a warning about its rollbacks. */
+    record Started(RolloutRecord record, Optional<String> warning) {}
+
+    Optional<String> describeRollbacks(Principal caller, List<FileEdit> edits) {
+        return rollouts.describeRollbacks(
+                edits.stream()
+                        .filter(each -> caller.rights().allows(Verb.ROLLBACK, each.file()))
+                        .toList(),
+                caller.name());
     }
 
     private static FileEdit reverse(FileMove move) {

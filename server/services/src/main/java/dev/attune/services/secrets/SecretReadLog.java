@@ -2,6 +2,7 @@ package dev.attune.services.secrets;
 
 import dev.attune.access.Principal;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -34,17 +35,26 @@ public final class SecretReadLog {
 
     /** Records a read whatever the audit settings are. The caller discloses the secrets only after that succeeded. */
     public void record(Principal caller, SecretRead read) {
-        reads.run(toTxn(caller, read));
+        reads.run(toTxn(caller, read, ""));
     }
 
-    private Operation.Txn toTxn(Principal caller, SecretRead read) {
+    /** Records that secrets of a file's namesake in another environment are copied into it. Does nothing without keys. */
+    public void recordCopy(Principal caller, String from, Coordinate target, List<String> keys) {
+        if (keys.isEmpty()) return;
+        Coordinate source = new Coordinate(from, target.application(), target.cluster(), target.file());
+        reads.run(toTxn(caller, new SecretRead(source, 0, keys), " (copied to " + target.environment() + ")"));
+    }
+
+    private Operation.Txn toTxn(Principal caller, SecretRead read, String purpose) {
         List<String> keys = read.keys();
         String detail = keys.isEmpty()
                 ? "content"
                 : String.join(", ", keys.subList(0, Math.min(keys.size(), KEYS_NAMED_MAX)))
                         + (keys.size() > KEYS_NAMED_MAX ? " and " + (keys.size() - KEYS_NAMED_MAX) + " more" : "");
         return new Operation.Txn(
-                List.of(), List.of(audit.record(caller.name(), "secret.read", target(read), detail)), List.of());
+                List.of(),
+                List.of(audit.record(caller.name(), "secret.read", target(read), detail + purpose)),
+                List.of());
     }
 
     /**
@@ -66,7 +76,7 @@ public final class SecretReadLog {
         long period = audit.millis() / REPEAT_MILLIS;
         Long last = recorded.put(key, period);
         if (last != null && last == period) return;
-        reads.async().run(toTxn(caller, read)).whenComplete((done, failure) -> {
+        reads.async().run(toTxn(caller, read, "")).whenComplete((done, failure) -> {
             if (failure == null) return;
             recorded.remove(key);
             LOG.warn("event=secret-read-not-audited who=\"{}\" target=\"{}\"", caller.name(), target(read));

@@ -259,6 +259,15 @@ public final class Secrets {
         });
     }
 
+    /** Returns the content with a replacement for each value that was not encrypted for the file's environment. */
+    Bytes replaceForeign(Coordinate file, Bytes content, UnaryOperator<String> replacement) {
+        return rewrite(
+                content,
+                each -> cipher.decryptBytes(file.environment(), each).isPresent()
+                        ? each.group()
+                        : replacement.apply(each.group()));
+    }
+
     private static String locate(Coordinate file, Bytes content, MatchResult encrypted) {
         Format format = Format.of(file.file());
         if (Documents.findKeys(file.file(), format, content, NodeLimits.parsing())

@@ -58,7 +58,8 @@ public final class SettingsJson {
                 settings.restart() ? true : null,
                 strategy == null ? null : strategy.word(),
                 delivery.voteSeconds() == DeliveryDefaults.DEFAULT.voteSeconds() ? null : delivery.voteSeconds(),
-                ApiValues.emptyToNull(settings.emergencyPolicies()));
+                ApiValues.emptyToNull(settings.emergencyPolicies()),
+                settings.applicationApprovals().isEmpty() ? null : settings.applicationApprovals());
     }
 
     /** Keeps the current value of the settings that an older client does not know and so does not send. */
@@ -72,7 +73,8 @@ public final class SettingsJson {
                 Objects.requireNonNullElse(body.environmentKeys(), current.environmentKeys()));
     }
 
-    public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body) {
+    /** Keeps the current approvals of applications if the body has none, because an older client does not send them. */
+    public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body, EnvironmentSettings current) {
         return new EnvironmentSettings(
                 requireNonNullElse(body.approvals(), 0),
                 body.freezes() == null
@@ -85,7 +87,8 @@ public final class SettingsJson {
                 new DeliveryDefaults(
                         body.strategy() == null ? null : WriteStrategy.parse(body.strategy()),
                         requireNonNullElse(body.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds())),
-                toPolicyNames(ApiValues.orEmpty(body.emergencyPolicies())));
+                toPolicyNames(ApiValues.orEmpty(body.emergencyPolicies())),
+                requireNonNullElse(body.applicationApprovals(), current.applicationApprovals()));
     }
 
     private static List<String> toPolicyNames(List<String> names) {

@@ -85,9 +85,10 @@ public final class SettingsRoutes implements Routes {
 
     private Reply putEnvironment(Request request) {
         EnvironmentSettingsRequest body = request.json(EnvironmentSettingsRequest.class);
-        EnvironmentSettings wanted = FileRequests.checked(() -> SettingsJson.toSettings(body));
-        long revision =
-                settings.put(request.principal(), FileRequests.name("environment", request.path("env")), wanted);
+        String environment = FileRequests.name("environment", request.path("env"));
+        EnvironmentSettings current = settings.environment(request.principal(), environment);
+        EnvironmentSettings wanted = FileRequests.checked(() -> SettingsJson.toSettings(body, current));
+        long revision = settings.put(request.principal(), environment, wanted);
         return Reply.json(200, SettingsJson.toResponse(wanted)).revision(revision);
     }
 }

@@ -28,6 +28,7 @@ import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.notify.event.RelaxedRules;
 import dev.attune.services.policies.PolicyTexts;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +135,7 @@ public final class SettingsService {
                 caller, new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file), settings);
         String target = environment + "/" + application + "/" + file;
         Bytes key = FileSettings.key(environment, application, file);
-        return put(caller, compares, Operation.Put.of(key, settings.encode()), "file.settings", target, "");
+        return put(caller, compares, List.of(Operation.Put.of(key, settings.encode())), "file.settings", target, "");
     }
 
     /** Fails unless the caller may store these settings now. Returns the conditions under which that holds. */
@@ -161,14 +162,22 @@ public final class SettingsService {
         caller.require(List.of(Verb.ADMIN), environment, "", "");
         reads.requireFeatureIf(
                 settings.delivery().strategy() == WriteStrategy.CHECKED, ClusterFeature.CHECKED_DELIVERY);
+        reads.requireFeatureIf(!settings.applicationApprovals().isEmpty(), ClusterFeature.APPLICATION_APPROVALS);
+        List<String> relaxed = environment(caller, environment).listRelaxedBy(settings, audit.millis());
+        List<Operation> writes = new ArrayList<>();
+        writes.add(Operation.Put.of(EnvironmentSettings.key(environment), settings.encode()));
+        if (!relaxed.isEmpty()) writes.add(new RelaxedRules(environment, caller.name(), relaxed).raise());
         return put(
                 caller,
                 List.of(),
-                Operation.Put.of(EnvironmentSettings.key(environment), settings.encode()),
+                writes,
                 "environment.settings",
                 environment,
                 "approvals=" + settings.approvals() + " freezes="
                         + settings.freezes().size()
+                        + (settings.applicationApprovals().isEmpty()
+                                ? ""
+                                : " applicationApprovals=" + settings.applicationApprovals())
                         + (settings.emergencyPolicies().isEmpty()
                                 ? ""
                                 : " emergencyPolicies="
@@ -223,9 +232,15 @@ public final class SettingsService {
     }
 
     private long put(
-            Principal caller, List<Compare> compares, Operation put, String action, String target, String detail) {
-        List<Operation> both = List.of(put, audit.record(caller.name(), action, target, detail));
-        KeyspaceClient.Done done = reads.run(new Operation.Txn(compares, both, List.of()));
+            Principal caller,
+            List<Compare> compares,
+            List<Operation> writes,
+            String action,
+            String target,
+            String detail) {
+        List<Operation> audited = new ArrayList<>(writes);
+        audited.add(audit.record(caller.name(), action, target, detail));
+        KeyspaceClient.Done done = reads.run(new Operation.Txn(compares, audited, List.of()));
         if (done.succeeded()) return done.revision();
         throw new AttuneException(ErrorCode.CONFLICT, "The settings were modified concurrently. Try again.");
     }

@@ -19,6 +19,9 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.TunedKey;
+import dev.attune.services.secrets.SecretRead;
+import dev.attune.services.secrets.SecretReadLog;
+import dev.attune.services.secrets.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -36,8 +39,10 @@ public final class EffectiveRoutes implements Routes {
     private final SubscriptionService subscriptions;
 
     private final FileService fileService;
+    private final SecretReadLog secretReads;
 
-    public EffectiveRoutes(SubscriptionService subscriptions, FileService fileService) {
+    public EffectiveRoutes(SubscriptionService subscriptions, FileService fileService, SecretReadLog secretReads) {
+        this.secretReads = secretReads;
         this.fileService = fileService;
         this.subscriptions = subscriptions;
     }
@@ -46,7 +51,7 @@ public final class EffectiveRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(FileRequests.asInstance(Route.getAsync(
                         "/api/v1/envs/{env}/apps/{app}/effective", Permission.READ, "effective", this::effective))
-                .query("secrets", "mask: masks secrets for every caller")
+                .query("secrets", "mask: masks secrets for every caller; reveal: the read is always audited")
                 .query("render", "true: also renders the templates")
                 // It parses on shared threads, where nothing can wait for a permit.
                 .heavy()
@@ -57,16 +62,17 @@ public final class EffectiveRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> effective(Request request) {
-        Optional<String> secrets = request.query("secrets");
-        if (!secrets.orElse("mask").equals("mask"))
-            throw FileRequests.invalid("secrets: not understood (expected: mask)");
-        Principal reader = secrets.isPresent() ? request.principal().toMaskedReader() : request.principal();
+        String secrets = request.query("secrets").orElse(null);
+        if (secrets != null && !secrets.equals("mask") && !secrets.equals("reveal"))
+            throw FileRequests.invalid("secrets: not understood (expected: mask or reveal)");
+        Principal reader = "mask".equals(secrets) ? request.principal().toMaskedReader() : request.principal();
         InstanceSpec instance = FileRequests.instance(request);
         boolean render = request.queryFlag("render");
         return subscriptions.effective(
                 reader,
                 instance,
                 found -> request.onWorker(() -> {
+                    if ("reveal".equals(secrets)) recordReads(reader, instance, found);
                     Map<Coordinate, List<TunedKey>> tuned = findTuned(request.principal(), found);
                     var response = new EffectiveResponse(
                             found.revision(),
@@ -78,6 +84,17 @@ public final class EffectiveRoutes implements Routes {
                             .revision(found.revision())
                             .header(ApiHeader.ETAG.fieldName(), toEntityTag(response));
                 }));
+    }
+
+    private void recordReads(Principal caller, InstanceSpec instance, EffectiveFiles found) {
+        for (EffectiveFiles.EffectiveFile each : found.files()) {
+            FileContent content = each.content();
+            Coordinate file =
+                    new Coordinate(instance.environment(), instance.application(), content.cluster(), content.file());
+            List<String> keys = Secrets.findReadableKeys(
+                    file, Objects.requireNonNullElse(content.keys(), Map.of()), caller.rights());
+            if (!keys.isEmpty()) secretReads.record(caller, new SecretRead(file, content.release(), keys));
+        }
     }
 
     /** The tag is weak, because it leaves out the revision, which every write to the cluster changes. */

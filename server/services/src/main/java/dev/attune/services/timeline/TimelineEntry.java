@@ -48,23 +48,24 @@ public record TimelineEntry(
      * @param decision of the policy; 0 for none
      * @param canaryMillis when a promoted release was written for its canary rule; 0 for other releases
      */
-    public record Origin(long rollout, String change, String policy, long decision, long canaryMillis) {
-        static final Origin NONE = new Origin(0, "", "", 0, 0);
+    public record Origin(
+            long rollout, String change, String policy, long decision, long canaryMillis, boolean emergency) {
+        static final Origin NONE = new Origin(0, "", "", 0, 0, false);
 
         Origin ofRollout(long number) {
-            return new Origin(number, change, policy, decision, canaryMillis);
+            return new Origin(number, change, policy, decision, canaryMillis, emergency);
         }
 
-        Origin ofCanary(long millis) {
-            return new Origin(rollout, change, policy, decision, millis);
+        Origin ofRelease(long canarySinceMillis, boolean inEmergency) {
+            return new Origin(rollout, change, policy, decision, canarySinceMillis, inEmergency);
         }
 
         Origin ofChange(String id) {
-            return new Origin(rollout, id, policy, decision, canaryMillis);
+            return new Origin(rollout, id, policy, decision, canaryMillis, emergency);
         }
 
         Origin ofDecision(Decided made) {
-            return new Origin(rollout, change, made.policy(), made.number(), canaryMillis);
+            return new Origin(rollout, change, made.policy(), made.number(), canaryMillis, emergency);
         }
     }
 

@@ -71,6 +71,7 @@ public final class TimelineRoutes implements Routes {
                         emptyToNull(by.change()),
                         by.decision() > 0 ? by.policy() : null,
                         positiveOrNull(by.decision()),
-                        timeOrNull(by.canaryMillis())));
+                        timeOrNull(by.canaryMillis()),
+                        by.emergency() ? true : null));
     }
 }

@@ -187,7 +187,8 @@ public final class TimelineService {
                     number,
                     outcome.replaced(),
                     List.of(),
-                    TimelineEntry.Origin.NONE.ofCanary(promoted ? timeMillis : 0),
+                    TimelineEntry.Origin.NONE.ofRelease(
+                            promoted ? timeMillis : 0, history.emergencies().contains(number)),
                     outcome.state().word()));
         }
     }

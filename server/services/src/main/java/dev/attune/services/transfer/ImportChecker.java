@@ -2,8 +2,14 @@ package dev.attune.services.transfer;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
 import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.api.transfer.ImportCheckResponse;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.promotion.DifferenceKind;
+import dev.attune.config.promotion.KeyPatterns;
+import dev.attune.config.promotion.KeyPromotion;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
@@ -18,6 +24,9 @@ import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.secrets.SecretReadLog;
+import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsJson;
 import dev.attune.services.settings.SettingsService;
@@ -27,11 +36,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Says what importing texts would do, file by file, and changes nothing: whether each is new, changed, the same or not
- * valid. Secret values that were sealed for another environment come back sealed for this one.
+ * valid. Secret values that were sealed for another environment come back sealed for this one, or are left out.
  */
 public final class ImportChecker {
     private static final int FILES_MAX = 100;
@@ -39,16 +49,18 @@ public final class ImportChecker {
     private final FileService files;
     private final SettingsService settings;
     private final Secrets secrets;
+    private final SecretReadLog secretReads;
     private final FilePlanner planner = new FilePlanner(FileService.TEXT_BYTES_MAX);
 
-    public ImportChecker(FileService files, SettingsService settings, Secrets secrets) {
+    public ImportChecker(FileService files, SettingsService settings, Secrets secrets, SecretReadLog secretReads) {
+        this.secretReads = secretReads;
         this.secrets = secrets;
         this.files = files;
         this.settings = settings;
     }
 
     /** A text that was looked at; the problem is null when it may be released. */
-    private record Seen(Coordinate file, Bytes given, Bytes text, @Nullable String problem) {}
+    private record Seen(Coordinate file, Bytes given, Bytes text, @Nullable String problem, List<String> unset) {}
 
     public ImportCheckResponse of(Principal caller, String environment, ImportCheckRequest body) {
         String from = body.from() == null ? environment : FileRequests.name("from", body.from());
@@ -59,7 +71,7 @@ public final class ImportChecker {
         for (ImportCheckRequest.Entry each : given) {
             Coordinate file = FileRequests.checked(() -> coordinate(environment, each));
             caller.require(file, Verb.EDIT);
-            seen.add(look(caller, file, from, text(each)));
+            seen.add(look(caller, file, from, each, Boolean.TRUE.equals(body.omitSecrets())));
         }
         return described(caller, environment, seen);
     }
@@ -80,15 +92,54 @@ public final class ImportChecker {
         }
     }
 
-    private Seen look(Principal caller, Coordinate file, String from, Bytes given) {
+    private Seen look(
+            Principal caller, Coordinate file, String from, ImportCheckRequest.Entry entry, boolean omitSecrets) {
+        Bytes given = text(entry);
         try {
             planner.requireSize(given);
             secrets.encrypt(file, given);
-            return new Seen(file, given, secrets.reencryptFrom(from, file, given, caller.rights(), copy -> {}), null);
+            if (from.equals(file.environment()))
+                return new Seen(
+                        file,
+                        given,
+                        secrets.reencryptFrom(from, file, given, caller.rights(), copy -> {}),
+                        null,
+                        List.of());
+            Format format = files.nextFormat(caller, file);
+            Optional<Bytes> current =
+                    current(caller, file).map(view -> view.release().text());
+            Bytes kept = keepEnvironmentKeys(
+                    file, format, given, current, new KeyPatterns(ApiValues.orEmpty(entry.environmentKeys())));
+            SecretTransfer transfer = SecretTransfer.plan(
+                    secrets, file, format, kept, current.orElse(Bytes.EMPTY), secret -> !omitSecrets);
+            Bytes text = secrets.reencryptFrom(from, file, transfer.content(), caller.rights(), copy -> {});
+            secretReads.recordCopy(caller, from, file, transfer.copied());
+            return new Seen(
+                    file, given, text, null, List.copyOf(transfer.unset().keySet()));
         } catch (AttuneException e) {
-            if (e.code() == ErrorCode.OVERLOADED) throw e;
-            return new Seen(file, given, given, e.getMessage());
+            if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
+            return new Seen(file, given, given, e.getMessage(), List.of());
         }
+    }
+
+    /** Returns the content in which the environment-specific keys are as the target has them. */
+    private static Bytes keepEnvironmentKeys(
+            Coordinate file, Format format, Bytes given, Optional<Bytes> current, KeyPatterns specific) {
+        if (specific.patterns().isEmpty()) return given;
+        Function<Bytes, Document> parse =
+                content -> Document.stored(file.file(), format, content, NodeLimits.parsing());
+        Document source = parse.apply(given);
+        if (source.keys() == null || specific.patterns().contains("*"))
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "The file is environment-specific.");
+        KeyPromotion promotion = new KeyPromotion(source, current.map(parse).orElse(null));
+        return promotion
+                .apply(promotion
+                        .findDifferences(
+                                (one, other) -> one.equals(other) ? DifferenceKind.EQUAL : DifferenceKind.DIFFERENT)
+                        .stream()
+                        .filter(each -> !specific.matchesAnySpelling(each.key()))
+                        .toList())
+                .bytes();
     }
 
     private ImportCheckResponse described(Principal caller, String environment, List<Seen> seen) {
@@ -112,7 +163,8 @@ public final class ImportChecker {
                 seen.file,
                 TunedKey.merge(seen.file, seen.given, kept),
                 TunedKey.merge(seen.file, seen.text, kept),
-                seen.problem);
+                seen.problem,
+                seen.unset);
         return toEntry(caller, merged, now, kept, own);
     }
 
@@ -139,7 +191,8 @@ public final class ImportChecker {
                 state,
                 state.equals("refused") ? seen.problem : null,
                 FileJson.tunedValues(kept),
-                SettingsJson.toResponse(own));
+                SettingsJson.toResponse(own),
+                ApiValues.emptyToNull(seen.unset));
     }
 
     private String classify(Principal caller, Seen seen, @Nullable Bytes current) {

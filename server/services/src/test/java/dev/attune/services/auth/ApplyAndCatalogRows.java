@@ -8,6 +8,7 @@ import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.apply.ApplyService;
 import dev.attune.services.apply.SourceRef;
 import dev.attune.services.audit.Audit;
@@ -38,6 +39,10 @@ final class ApplyAndCatalogRows {
                 audit);
         SourceRef source = new SourceRef("prod", "git");
         Set<Verb> edit = Set.of(Verb.EDIT);
+        matrix.row(
+                "ApplyService.findSource/2",
+                Set.of(Verb.READ),
+                by -> apply.findSource(by, new Coordinate("prod", "orders", "default", "a.yaml")));
         matrix.row("ApplyService.read/2", Set.of(Verb.READ), by -> apply.read(by, source));
         matrix.row("ApplyService.compare/3", edit, by -> apply.compare(by, source, new DriftRequest(null, List.of())));
         matrix.row(

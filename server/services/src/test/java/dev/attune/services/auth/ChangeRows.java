@@ -2,9 +2,9 @@ package dev.attune.services.auth;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.DraftVersion;
-import dev.attune.services.rollouts.RolloutRequest;
 import java.util.List;
 import java.util.Set;
 
@@ -12,7 +12,7 @@ import java.util.Set;
 final class ChangeRows {
     private ChangeRows() {}
 
-    static void addTo(ServiceMatrix matrix, ChangeService changes, RolloutRequest rollout) {
+    static void addTo(ServiceMatrix matrix, ChangeService changes) {
         matrix.row("ChangeService.create/4", Set.of(Verb.EDIT), by -> changes.create(by, "prod", "", List.of()));
         matrix.row(
                 "ChangeService.saveIfUnchanged/5",
@@ -33,6 +33,9 @@ final class ChangeRows {
         matrix.row("ChangeService.approve/4", Set.of(Verb.APPROVE), by -> changes.approve(by, "prod", "c", ""));
         matrix.row("ChangeService.reject/4", Set.of(Verb.APPROVE), by -> changes.reject(by, "prod", "c", ""));
         matrix.row("ChangeService.withdraw/4", Set.of(Verb.EDIT), by -> changes.withdraw(by, "prod", "c", ""));
+        matrix.row("ChangeService.create/5", Set.of(Verb.EDIT), by -> changes.create(by, "prod", "", List.of(), null));
+        matrix.row(
+                "ChangeService.findOutdated/3", Set.of(Verb.READ), by -> changes.findOutdated(by, "prod", List.of()));
         matrix.row("ChangeService.reopen/3", Set.of(Verb.EDIT), by -> changes.reopen(by, "prod", "c"));
         matrix.row("ChangeService.schedule/5", Set.of(Verb.RELEASE), by -> changes.schedule(by, "prod", "c", 0, null));
         matrix.row("ChangeService.voteOnDryRun/3", Set.of(Verb.READ), by -> changes.voteOnDryRun(by, "prod", "c"));
@@ -41,7 +44,14 @@ final class ChangeRows {
                 "ChangeService.releaseInEmergency/4",
                 Set.of(Verb.RELEASE, Verb.EMERGENCY),
                 by -> changes.releaseInEmergency(by, "prod", "c", "why"));
-        matrix.row("ChangeService.rollOut/4", Set.of(Verb.RELEASE), by -> changes.rollOut(by, "prod", "c", rollout));
+        matrix.row(
+                "ChangeService.rollOut/4",
+                Set.of(Verb.RELEASE),
+                by -> changes.rollOut(
+                        by,
+                        "prod",
+                        "c",
+                        new StartRolloutRequest(null, null, null, null, null, null, null, null, null, null)));
         matrix.row("ChangeService.rollback/4", Set.of(Verb.ROLLBACK), by -> changes.rollback(by, "prod", "c", ""));
     }
 }

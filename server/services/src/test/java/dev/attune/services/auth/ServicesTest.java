@@ -84,6 +84,7 @@ import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.rollouts.RolloutRequest;
 import dev.attune.services.rollouts.RolloutService;
 import dev.attune.services.search.FileSearch;
+import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.subscribe.SharedSubscriptions;
@@ -226,16 +227,11 @@ final class ServicesTest {
         matrix.row("FileService.findRejection/3", Set.of(Verb.READ), by -> files.reader()
                 .findRejection(by, FILE, 1));
         var service = new PromotionService(
-                files.reader(),
-                settings,
-                changes,
-                files.pipeline(),
-                files.declared(),
-                Secrets.none(),
-                Clock.systemUTC());
+                new KeyspaceClient(store), files, settings, changes, Secrets.none(), new Audit(Clock.systemUTC()));
         PromotionScope scope = new PromotionScope("staging", "prod", "orders", "", "");
         matrix.row("PromotionService.compare/2", Set.of(Verb.READ), by -> service.compare(by, scope));
-        var request = new PromoteRequest("staging", "orders", null, null, null, null, null, null, null, null);
+        var request =
+                new PromoteRequest("staging", "orders", null, null, null, null, null, null, null, null, null, null);
         matrix.row("PromotionService.promote/3", Set.of(Verb.EDIT), by -> service.promote(by, "prod", request));
     }
 
@@ -284,7 +280,7 @@ final class ServicesTest {
         RestartRows.addTo(matrix, reads, files.reader(), audit);
         ChangeService changes =
                 new ChangeService(reads, files.pipeline(), rollouts.service(), audit, Clock.systemUTC());
-        ChangeRows.addTo(matrix, changes, HOW);
+        ChangeRows.addTo(matrix, changes);
         promotions(files, new SettingsService(reads, audit), changes);
         ApplyAndCatalogRows.add(matrix, store, files, changes, audit);
         OverviewService attention = new OverviewService(new OverviewService.Sources(
@@ -305,7 +301,12 @@ final class ServicesTest {
                 .summarize(by, "prod"));
         matrix.row("OverviewService.of/1", Permission.KNOWN, attention::of);
         ReleaseRetention retention = new ReleaseRetention(reads, audit, Clock.systemUTC());
-        estate(new BulkFileService(files.reader(), new SettingsService(reads, audit), Secrets.none(), retention));
+        estate(new BulkFileService(
+                files.reader(),
+                new SettingsService(reads, audit),
+                Secrets.none(),
+                retention,
+                new SecretReadLog(reads, audit)));
         administration(
                 new TokenService(store, Clock.systemUTC()),
                 new AuditTrail(reads, audit),

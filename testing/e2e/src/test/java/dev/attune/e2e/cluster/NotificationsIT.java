@@ -125,6 +125,7 @@ final class NotificationsIT {
         awaitEvent("emergency-release", "outage");
         String approved = submit(api, "f.yaml");
         api.call("PUT", "/api/v1/envs/prod/settings", "{}");
+        awaitEvent("rules-relaxed", "approvals lowered from 1 to 0");
         api.call("POST", approved + "/approve", "");
         awaitEvent("change-approved", approved.replace("/api/v1/", "/console/"));
     }

@@ -43,7 +43,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
             browser.click("Edit greeting");
             browser.write("hi");
             browser.release();
-            browser.sees("Completed");
+            browser.sees("Released.");
             assertThat(config.getString("greeting", "")).isEqualTo("hi");
         }
     }
@@ -143,7 +143,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.sees("Binary content, 6 bytes");
         assertThat(browser.text()).contains("Not copied: shop / latin.properties: ", "shop / ref.properties: ");
         browser.confirm("Release to mixed");
-        browser.sees("Completed");
+        browser.sees("Released.");
 
         assertThat(browser.text()).contains("Roll back").doesNotContain("Delete file");
         assertThat(api("GET", "envs/mixed/apps/shop/files", "").findValuesAsText("file"))

@@ -76,7 +76,7 @@ class ConsoleEditingIT extends ConsoleFixture {
                 browser.awaitSelection("100");
                 browser.write(Integer.toString(value));
                 browser.release();
-                browser.sees("Completed");
+                browser.sees("Released.");
 
                 assertThat(download(path))
                         .as("seed %d, %s in %s", seed, path, charset)
@@ -114,7 +114,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("Keep mine");
         browser.confirm("Merge");
         browser.release();
-        browser.sees("Completed");
+        browser.sees("Released.");
 
         awaitContent(path, "a=1\nb=1\ntimeout=5\n");
 
@@ -149,7 +149,9 @@ class ConsoleEditingIT extends ConsoleFixture {
         setValue("port", "3");
         browser.sees("1 key changed");
         browser.release();
-        browser.sees("Completed");
+        browser.sees("Released.");
+        browser.click("History");
+        browser.click("Diff");
         browser.sees("port eu 2 3");
     }
 
@@ -175,7 +177,7 @@ class ConsoleEditingIT extends ConsoleFixture {
             assertThat(browser.text() + browser.run("JSON.stringify(localStorage)"))
                     .doesNotContain("second-password");
             browser.confirm("Release to prod");
-            browser.sees("Completed");
+            browser.sees("Released.");
 
             assertThat(instance.getString("password", "")).isEqualTo("second-password");
             assertThat(download(path)).asString(StandardCharsets.UTF_8).startsWith("password={sealed:");
@@ -220,7 +222,7 @@ class ConsoleEditingIT extends ConsoleFixture {
                 .waitForFileChooser(() -> browser.click("Upload"))
                 .setFiles(Files.write(directory.resolve("local"), content));
         browser.release();
-        browser.sees("Completed");
+        browser.sees("Released.");
         browser.turnTo(path);
         browser.click("More actions");
         assertThat(browser.page()
@@ -231,14 +233,14 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("More actions");
         browser.click("Delete file");
         browser.confirm("Delete file");
-        browser.sees("Completed");
+        browser.sees("Released.");
         assertThat(rest().send("GET", "/api/v1/" + path, "").statusCode()).isEqualTo(404);
 
         browser.turnTo("envs/prod/apps/transfer?tab=deleted");
 
         browser.click("Restore");
         browser.confirm("Restore r2");
-        browser.sees("Completed");
+        browser.sees("Released.");
         assertThat(download(path)).isEqualTo(content);
     }
 
@@ -251,7 +253,7 @@ class ConsoleEditingIT extends ConsoleFixture {
                 .setInputFiles(Files.writeString(directory.resolve("db.yaml"), "pool: 4\r\n"));
         browser.click("Review");
         browser.confirm("Release to prod");
-        browser.sees("Completed");
+        browser.sees("Released.");
         server.put("prod", "imported", "login.yaml", "password: '{secret}s3cret'\n");
         server.put("prod", "imported", "own.properties", "size=${imported/db.yaml#pool}");
         api("PUT", "envs/strict", "{\"strict\": true}");
@@ -283,6 +285,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         setValue("a", "500");
         browser.click("Review and release");
         browser.click("shop / b.properties");
+        browser.click("Advanced");
         browser.click("Staged");
         browser.click("Remove");
         browser.click("Remove");
@@ -349,7 +352,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("Mark password as secret");
         browser.click("Review and release");
         browser.confirm("Release to prod");
-        browser.sees("Completed");
+        browser.sees("Released.");
 
         browser.turnTo(path);
         browser.sees("Earlier releases still show password in plaintext: r1.");
@@ -367,6 +370,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("Review and release");
         browser.click("Side by side");
         browser.sees("1 − a=1 1 + a=2");
+        browser.click("Advanced");
         browser.click("Staged");
         browser.click("Add guard");
         browser.fill("Name", "queue");
@@ -450,7 +454,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.confirm("Open editor");
         browser.page().locator(".cm-content").fill("pool: 20");
         browser.release();
-        browser.sees("Completed");
+        browser.sees("Released.");
 
         browser.click("Applications");
         browser.click("More actions");

@@ -104,6 +104,7 @@ class ManualPicturesIT {
         browser.page().setViewportSize(1440, 1400);
         browser.click("Review and release");
         browser.fill("Release note", "Shorter timeouts for the ledger");
+        browser.click("Advanced");
         browser.click("Staged");
         browser.fill("Size", "4");
         browser.fill("minutes", "30");

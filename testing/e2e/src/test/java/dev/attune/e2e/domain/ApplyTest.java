@@ -50,7 +50,7 @@ final class ApplyTest extends SharedNodeFixture {
         ok("settings env large --approvals 1");
         for (int i = 100; i < 520; i++) write("large/orders/default/f" + i + ".yaml", "k" + i + ": 2\n");
         InProcessCli author = node.as("large-author", "publisher");
-        ok(author, "apply large large");
+        ok(author, "apply large large --strategy atomic");
         assertThat(changes("large", "REVIEW")).hasSize(1);
         String id = changes("large", "REVIEW").get(0);
         ok("change approve large " + id);
@@ -66,8 +66,7 @@ final class ApplyTest extends SharedNodeFixture {
         ok(author, "promote large large-copy --yes");
         String promotion = changes("large-copy", "REVIEW").get(0);
         ok("change approve large-copy " + promotion);
-        assertThat(ok(author, "promote large large-copy --yes")).contains(promotion + " is approved");
-        ok("change release large-copy " + promotion);
+        assertThat(ok(author, "promote large large-copy --yes")).contains("released as change " + promotion);
         assertThat(changes("large-copy", "RELEASED")).hasSize(1);
         assertThat(ok("get large-copy/orders/f519.yaml")).isEqualTo("k519: 2\n");
         ok("change rollback large " + id);
@@ -171,7 +170,7 @@ final class ApplyTest extends SharedNodeFixture {
         assertThat(ok(pipeline, "apply secret secret"))
                 .contains("+two=•••••• (new secret)")
                 .doesNotContain("+one", "hunter");
-        assertThat(ok("effective secret/a")).contains("hunter1", "hunter4");
+        assertThat(ok("effective secret/a --reveal")).contains("hunter1", "hunter4");
 
         ok("set secret/a/db.properties one guessed");
         write("secret/a/default/db.properties", "one={secret}guessed\ntwo={secret}hunter4\n");
@@ -238,7 +237,7 @@ final class ApplyTest extends SharedNodeFixture {
                         .run("", "change", "show", "copied", id, "-o", "json")
                         .text())
                 .doesNotContain("hunter2");
-        assertThat(ok("promote copied copied-next")).contains("releases [1] still show password");
+        assertThat(ok("promote copied copied-next --copy-secrets")).contains("releases [1] still show password");
     }
 
     @Test
@@ -278,7 +277,7 @@ final class ApplyTest extends SharedNodeFixture {
         assertThat(ok("settings file gated/a/db.yaml")).doesNotContain("true");
         assertThat(ok("change show gated " + first)).contains("db.yaml: public: false -> true", "-> \"text\"");
         ok("change approve gated " + first);
-        ok(author, "apply gated gated --strategy atomic --wait");
+        ok(author, "apply gated gated --wait");
         ok(author, "apply gated gated --check");
 
         write("gated/attune.json", manifest.replace("false", "true"));
@@ -288,7 +287,7 @@ final class ApplyTest extends SharedNodeFixture {
         ok("settings file gated/b/t.yaml --owner somebody");
         assertThat(exits(4, "change release gated " + second)).contains("were modified after the change");
         ok("settings file gated/b/t.yaml --owner=");
-        ok(author, "apply gated gated --strategy atomic --wait");
+        ok(author, "apply gated gated --wait");
         assertThat(ok("settings file gated/b/t.yaml")).contains("true");
     }
 
@@ -328,7 +327,7 @@ final class ApplyTest extends SharedNodeFixture {
         assertThat(changes("review", "REVIEW")).hasSize(1);
         ok("change approve review " + changes("review", "REVIEW").get(0));
         assertThat(ok(author, "apply review review --prune")).contains("Released as change");
-        assertThat(ok("effective review/a")).contains("second").doesNotContain("old.yaml");
+        assertThat(ok("effective review/a --reveal")).contains("second").doesNotContain("old.yaml");
         ok(author, "apply review review --prune --check");
     }
 

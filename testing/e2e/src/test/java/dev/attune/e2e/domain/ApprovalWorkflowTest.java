@@ -18,7 +18,7 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
 
         ok("change release merge " + size);
         assertThat(ok("change show merge " + name)).doesNotContain("conflict");
-        ok("change release merge " + name + " --strategy atomic --wait");
+        ok("change release merge " + name + " --wait");
         assertThat(ok("change show merge " + again)).contains("conflict: merge/a/default/app.yaml");
         exits(4, "change release merge " + again);
 
@@ -39,8 +39,8 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
                 .contains("attune change reopen plan " + staged);
         exits(1, "change release plan " + staged + " --strategy staged --stage 100%:0");
         ok("change schedule plan " + later);
-        for (String step : List.of(
-                "release plan ID", "release plan ID --strategy atomic", "schedule plan ID --at 2020-01-01T00:00:00Z"))
+        for (String step :
+                List.of("release plan ID", "release plan ID --wait", "schedule plan ID --at 2020-01-01T00:00:00Z"))
             assertThat(exits(1, "change " + step.replace("ID", later))).contains("was approved for 2999");
         assertThat(ok("get plan/a/app.yaml")).isEqualTo("size: 1\nname: x\n");
 

@@ -66,7 +66,7 @@ final class CatalogTest extends SharedNodeFixture {
         ok("environment rename first second");
 
         assertThat(ok("list")).doesNotContain("first");
-        assertThat(ok("effective second/basket --cluster east")).contains("hunter", "host");
+        assertThat(ok("effective second/basket --cluster east --reveal")).contains("hunter", "host");
         assertThat(exits(1, "put second/basket/b.txt --text b")).contains("approved");
     }
 

@@ -59,7 +59,7 @@ final class EstateIT {
         assertThat(zip(centre.directory().resolve("vault.zip")))
                 .contains("{sealed:1")
                 .doesNotContain(SECRET);
-        assertThat(centre.everywhere("effective", "vault/orders")).contains(SECRET);
+        assertThat(centre.everywhere("effective", "vault/orders", "--reveal")).contains(SECRET);
         centre.as(centre.ok("", "token", "create", "blind", "--role", "reader").strip());
         assertThat(centre.everywhere("effective", "vault/orders"))
                 .contains("••••••")
@@ -72,17 +72,17 @@ final class EstateIT {
         centre.restartInTurn();
         assertThat(centre.ok("", "secret", "rotate", "vault/orders")).contains("1 files");
         assertThat(centre.everywhere("get", file)).contains("{sealed:1.k2.orders~");
-        assertThat(centre.everywhere("effective", "vault/orders")).contains(SECRET);
+        assertThat(centre.everywhere("effective", "vault/orders", "--reveal")).contains(SECRET);
 
         centre.secretKeys();
         centre.restartInTurn();
         for (ServerProcess each : centre.cluster().servers())
-            assertThat(centre.refused("", "effective", "vault/orders"))
+            assertThat(centre.refused("", "effective", "vault/orders", "--reveal"))
                     .as(each.id())
                     .contains("no key k2", "secret-keys", "copy the file");
         centre.secretKeys("k2 " + Centre.key(2));
         centre.restartInTurn();
-        assertThat(centre.everywhere("effective", "vault/orders")).contains(SECRET);
+        assertThat(centre.everywhere("effective", "vault/orders", "--reveal")).contains(SECRET);
         for (ServerProcess each : centre.cluster().servers())
             assertThat(Files.readString(each.log())).as(each.id()).doesNotContain(SECRET);
     }

@@ -76,7 +76,7 @@ final class FileWorkflowTest {
             Path source = Files.write(home.resolve("secret.p12"), keystore.unsafeArray());
 
             run("put staging/keys/store.p12 --secret --format binary -f " + source);
-            run("promote staging/keys/store.p12 prod");
+            run("promote staging/keys/store.p12 prod --copy-secrets");
 
             assertThat(run("get prod/keys/store.p12")).startsWith("{sealed:").doesNotContain("hunter2");
             try (AttuneClient client = AttuneClient.builder()
@@ -103,7 +103,7 @@ final class FileWorkflowTest {
         put("staging/any/default/conf.d/rules --format json", "{\"pw\": \"{secret}a\\\"b\", \"n\": 1}");
         run("set staging/any/default/conf.d/rules n -1");
 
-        run("promote staging/any prod");
+        run("promote staging/any prod --copy-secrets");
 
         try (AttuneClient client = AttuneClient.builder()
                         .endpoints(cli.endpoints())
@@ -239,8 +239,8 @@ final class FileWorkflowTest {
         assertThat(refused("promote staging/shop/a.yaml prod --key sise")).contains("Neither environment");
         run("promote staging/shop/a.yaml prod --key db");
         assertThat(run("get prod/shop/a.yaml")).contains("{url: live, ssl: true}\nsize: 1\n");
-        run("promote staging/shop prod --strategy atomic --wait");
-        assertThat(run("promote staging/shop prod")).contains("skipped pw: a secret of prod");
+        run("promote staging/shop prod --strategy atomic --wait --copy-secrets");
+        assertThat(run("promote staging/shop prod")).contains("skipped pw: a secret; to overwrite it in prod");
         assertThat(run("get prod/shop/a.yaml pw --reveal")).isEqualTo("old\n");
         run("promote staging/shop/a.yaml prod --key pw");
 
@@ -288,7 +288,8 @@ final class FileWorkflowTest {
         assertThat(scoped.ok("", "diff", "staging", "prod"))
                 .contains("pw: secret, not compared")
                 .doesNotContain("hidden");
-        assertThat(scoped.refused("", "promote", "staging/vault", "prod")).contains("read-secret");
+        assertThat(scoped.refused("", "promote", "staging/vault", "prod", "--copy-secrets"))
+                .contains("read-secret");
         assertThat(scoped.refused("", "promote", "staging/hidden", "prod")).contains("no such files");
     }
 

@@ -74,7 +74,8 @@ final class GovernanceIT {
     void change_isReviewedApprovedByAnotherReleasedAndUndoneAsOne() throws Exception {
         centre.ok("a: 1\n", "put", "flow/orders/one.yaml");
         centre.ok("", "settings", "env", "flow", "--approvals", "1");
-        assertThat(centre.refused("a: 2\n", "put", "flow/orders/one.yaml")).contains("attune change create flow");
+        assertThat(centre.refused("a: 2\n", "put", "flow/orders/one.yaml"))
+                .contains("attune put flow/orders/one.yaml -f LOCAL --submit");
         String id = change("flow", "orders/one.yaml=a: 2\n", "orders/two.yaml=b: ${orders/one.yaml#a}\n");
         centre.ok("", "change", "submit", "flow", id);
         assertThat(centre.refused("", "change", "approve", "flow", id)).contains("may not approve");

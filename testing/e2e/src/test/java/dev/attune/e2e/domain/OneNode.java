@@ -2,13 +2,19 @@ package dev.attune.e2e.domain;
 
 import dev.attune.consensus.MemberId;
 import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.http.HttpOptions;
 import dev.attune.server.node.AttuneNode;
+import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.options.NodeOptions;
+import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.tuning.signal.Steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A centre of one node in this process, and its administrator at a command line. */
 final class OneNode implements AutoCloseable {
@@ -23,12 +29,19 @@ final class OneNode implements AutoCloseable {
     }
 
     /** Starts a centre whose secret values are sealed with this key. */
-    static OneNode start(Path directory, String name, String secretKey) throws Exception {
+    static OneNode start(Path directory, String name, String secretKey, ForeignProtocol... protocols) throws Exception {
         Path data = Files.createDirectories(directory.resolve(name));
         Path keys = data.resolve("secret-keys");
         Files.createFile(keys, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(keys, secretKey + "\n");
-        AttuneNode node = AttuneNode.start(NodeOptions.single(new MemberId(name), data, 0, 0), cause -> {});
+        AttuneNode node = AttuneNode.start(
+                NodeOptions.single(new MemberId(name), data, 0, 0),
+                Stream.of(protocols)
+                        .map(each ->
+                                new FacadeOptions(each, HttpOptions.loopback(0), each.settings(), Optional.empty()))
+                        .toList(),
+                Steps.DEFAULT,
+                cause -> {});
         node.ready().get(60, TimeUnit.SECONDS);
         return new OneNode(directory, node, Files.readString(node.tokenFile()).strip());
     }
@@ -48,6 +61,11 @@ final class OneNode implements AutoCloseable {
                 directory,
                 cli().endpoints(),
                 Files.readString(directory.resolve(name + ".token")).strip());
+    }
+
+    /** Returns the address of a compatibility API, by its position at the start. */
+    String facade(int index) {
+        return "http://127.0.0.1:" + node.facadePorts().get(index);
     }
 
     InProcessCli cli() {

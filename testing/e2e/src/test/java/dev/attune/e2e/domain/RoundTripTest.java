@@ -77,11 +77,13 @@ final class RoundTripTest {
         String planned = centre.ok("", "import-env", "copy", "full.zip", "--dry-run");
         assertThat(planned).contains("orders/default/app.yaml", "dry run: new", "canary", "\"owner\":\"ana\"");
         assertThat(centre.ok("", "list", "copy")).doesNotContain("orders");
-        centre.ok("", "import-env", "copy", "full.zip");
+        centre.ok("", "import-env", "copy", "full.zip", "--copy-secrets");
         centre.ok("", "export", "copy", "copy.zip");
 
         assertThat(withoutSecrets("copy.zip")).isEqualTo(withoutSecrets("full.zip"));
-        assertThat(centre.ok("", "effective", "copy/orders")).contains("s3cr3t").doesNotContain("••••••");
+        assertThat(centre.ok("", "effective", "copy/orders", "--reveal"))
+                .contains("s3cr3t")
+                .doesNotContain("••••••");
         assertThat(centre.ok("", "import-env", "copy", "full.zip")).doesNotContain("RELEASED");
         assertThat(centre.ok("", "import-env", "full", "full.zip")).doesNotContain("RELEASED");
     }
@@ -129,7 +131,7 @@ final class RoundTripTest {
             friend.ok("", "import-env", "full", "moved.zip");
             friend.ok("", "export", "full", "friend.zip");
             assertThat(entries("friend.zip")).isEqualTo(entries("moved.zip"));
-            assertThat(friend.ok("", "effective", "full/orders")).contains("s3cr3t");
+            assertThat(friend.ok("", "effective", "full/orders", "--reveal")).contains("s3cr3t");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.attune.api.changes.ChangeList;
 import dev.attune.cli.output.CliJson;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.process.ProcessResult;
+import dev.attune.services.facade.ForeignProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,12 @@ abstract class SharedNodeFixture {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temporary) throws Exception {
         directory = temporary;
-        node = OneNode.start(directory, "node", "k1 " + Centre.key(1));
+        node = OneNode.start(directory, "node", "k1 " + Centre.key(1), protocols());
+    }
+
+    /** Returns the compatibility APIs to serve. */
+    ForeignProtocol[] protocols() {
+        return new ForeignProtocol[0];
     }
 
     @AfterAll

@@ -26,6 +26,7 @@ final class WorkflowGuideTest extends SharedNodeFixture {
             for (String line : Files.readAllLines(Page.root().resolve(PAGE))) {
                 if (!line.startsWith("attune ")) continue;
                 String command = line.substring("attune ".length())
+                        .replace("'", "")
                         .replace("$RECEIVER", receiver.origin())
                         .replace("--token-file ", "--token-file " + directory + "/");
                 if (command.contains("$CHANGE")) {

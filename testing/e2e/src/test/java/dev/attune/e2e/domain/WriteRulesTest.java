@@ -5,15 +5,21 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.facades.apollo.Apollo;
+import dev.attune.facades.nacos.Nacos;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.services.facade.ForeignProtocol;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -24,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every command and route that writes a file, against every rule of the write pipeline. Each write replaces the secret "old" with "typed". */
+/** Every command and route that writes a file, against every rule of the write pipeline. Each write replaces the secret "old" with "typed", also by rolling back. */
 final class WriteRulesTest extends SharedNodeFixture {
     private static final String CONTENT = "size=1\npassword=typed\n";
     private static final String FILE = "/apps/orders/files/app.properties";
@@ -40,6 +46,11 @@ final class WriteRulesTest extends SharedNodeFixture {
     @FunctionalInterface
     private interface Write {
         String run(String environment) throws Exception;
+    }
+
+    @Override
+    ForeignProtocol[] protocols() {
+        return new ForeignProtocol[] {new Nacos(), new Apollo()};
     }
 
     @BeforeAll
@@ -69,7 +80,29 @@ final class WriteRulesTest extends SharedNodeFixture {
                             send("POST", environment + "/rollouts", "{\"files\": [{" + EDIT + ", " + TEXT + "}]}");
                     return started + send("GET", environment + "/rollouts/1?wait=60", "");
                 }),
-                Named.of("SDK", this::publishWithSdk));
+                Named.of("SDK", this::publishWithSdk),
+                Named.of("Nacos", this::publishWithNacos),
+                Named.of("Apollo", this::publishWithApollo),
+                command("rollback ENV/orders/app.properties 1"),
+                command("release ENV --rollback orders/app.properties=1 --wait"),
+                route("POST", FILE + "/rollback?to=1", ""));
+    }
+
+    /** The ways to undo the last release, after {@link #prepareUndo}. */
+    Stream<Named<Write>> undos() {
+        return Stream.of(
+                command("rollback ENV/orders/app.properties 1"),
+                command("release ENV --rollback orders/app.properties=1 --wait"),
+                Named.of(
+                        "change rollback",
+                        environment -> run(
+                                node.cli(),
+                                "change rollback " + environment + " "
+                                        + changes(environment, "RELEASED").get(0))),
+                Named.of(
+                        "POST /rollouts/1/rollback",
+                        environment -> send("POST", environment + "/rollouts/1/rollback", "")
+                                + send("GET", environment + "/rollouts/2?wait=60", "")));
     }
 
     /** A canary rule gets no vote, so its instance reports the rejection only later. */
@@ -85,6 +118,7 @@ final class WriteRulesTest extends SharedNodeFixture {
                 "edit ENV/orders/app.properties",
                 "canary set ENV/orders/app.properties all -f source/app.properties",
                 "unset ENV/orders/app.properties password",
+                "rollback ENV/orders/app.properties 1",
                 "delete ENV/orders/app.properties");
     }
 
@@ -103,7 +137,7 @@ final class WriteRulesTest extends SharedNodeFixture {
     void approval_holdsTheWriteBack_andTheNextCommandIsNamed(Write write) throws Exception {
         String environment = prepare("{\"approvals\": 1}");
 
-        assertThat(write.run(environment)).containsPattern("attune (change|canary) ");
+        assertThat(write.run(environment)).containsPattern("attune (change \\w+|.* --submit)|approve change \\w+");
         assertUnchanged(environment);
     }
 
@@ -124,6 +158,29 @@ final class WriteRulesTest extends SharedNodeFixture {
             rejectTypedPassword(client, environment);
 
             assertThat(write.run(environment)).contains("orders/i1 rejected");
+
+            assertUnchanged(environment);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("undos")
+    void undo_passesApprovalsAndFreezes_andNamesTheSecret(Write undo) throws Exception {
+        String environment = prepareUndo("{\"approvals\": 1, " + FREEZE + "}");
+
+        assertThat(undo.run(environment))
+                .contains("changes a secret of " + environment + "/orders/default/app.properties: password.");
+        assertThat(reveal(environment)).contains("password=typed");
+    }
+
+    @ParameterizedTest
+    @MethodSource("undos")
+    void rejectingInstance_refusesTheUndo(Write undo) throws Exception {
+        String environment = prepareUndo("{\"voteSeconds\": 60}");
+        try (AttuneClient client = connect()) {
+            rejectTypedPassword(client, environment);
+
+            assertThat(undo.run(environment)).contains("orders/i1 REJECTED");
 
             assertUnchanged(environment);
         }
@@ -177,11 +234,40 @@ final class WriteRulesTest extends SharedNodeFixture {
                 .contains("file.emergency", "outage");
     }
 
+    /** Release 1 has the secret "typed", and lies two releases back. */
     private String prepare(String settings) throws Exception {
         String environment = "e" + environments.incrementAndGet();
-        send("PUT", environment + FILE, "size=1\npassword={secret}old\n");
+        for (String password : List.of("typed", "older", "old"))
+            send("PUT", environment + FILE, "size=1\npassword={secret}" + password + "\n");
         send("PUT", environment + "/settings", settings);
         return environment;
+    }
+
+    /** The last release has replaced "typed" with "old", as a change and by rollout 1. */
+    private String prepareUndo(String settings) throws Exception {
+        String environment = "e" + environments.incrementAndGet();
+        send("PUT", environment + FILE, "size=1\npassword={secret}typed\n");
+        String id = ok("set " + environment + "/orders/app.properties password old --submit")
+                .split(" ", -1)[1];
+        ok("change release " + environment + " " + id + " --wait");
+        send("PUT", environment + "/settings", settings);
+        return environment;
+    }
+
+    private String publishWithNacos(String environment) throws Exception {
+        return sendTo(
+                "POST",
+                node.facade(0) + "/nacos/v1/cs/configs?group=orders&dataId=app.properties&tenant=" + environment
+                        + "&accessToken=" + node.cli().token() + "&content="
+                        + URLEncoder.encode(CONTENT, StandardCharsets.UTF_8),
+                "");
+    }
+
+    private String publishWithApollo(String environment) throws Exception {
+        String namespace =
+                node.facade(1) + "/openapi/v1/envs/" + environment + "/apps/orders/clusters/default/namespaces/app";
+        sendTo("PUT", namespace + "/items/password", "{\"value\": \"typed\"}");
+        return sendTo("POST", namespace + "/releases", "{\"releaseTitle\": \"new\"}");
     }
 
     private void assertUnchanged(String environment) throws Exception {
@@ -238,10 +324,16 @@ final class WriteRulesTest extends SharedNodeFixture {
     }
 
     private String send(String method, String path, String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(node.cli().endpoints() + "/api/v1/envs/" + path))
+        return sendTo(method, node.cli().endpoints() + "/api/v1/envs/" + path, body);
+    }
+
+    /** Returns the warnings and the body of the response. */
+    private String sendTo(String method, String url, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .header("Authorization", "Bearer " + node.cli().token())
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        return String.join(" ", response.headers().allValues("Attune-Warning")) + response.body();
     }
 }

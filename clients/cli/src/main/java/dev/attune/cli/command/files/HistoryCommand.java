@@ -36,7 +36,9 @@ public final class HistoryCommand extends BaseCommand {
                 table.row(
                         release.release(),
                         state(entry, history.current()),
-                        release.kind().toLowerCase(Locale.ROOT),
+                        Boolean.TRUE.equals(entry.emergency())
+                                ? "emergency"
+                                : release.kind().toLowerCase(Locale.ROOT),
                         release.revision(),
                         release.author(),
                         TimeFormatter.show(release.time()),

@@ -16,6 +16,7 @@ import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
+import dev.attune.cli.command.support.SubmitOption;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.config.edit.LiteralType;
 import dev.attune.config.format.SecretSyntax;
@@ -91,6 +92,9 @@ public final class KeyCommands {
         @Mixin
         StrategyOption strategy = new StrategyOption();
 
+        @Mixin
+        SubmitOption request = new SubmitOption();
+
         @Option(
                 names = "--type",
                 paramLabel = "TYPE",
@@ -108,7 +112,12 @@ public final class KeyCommands {
             Coordinate file = argument.file();
             String given = secret && value == null && source == null ? readCurrentValue(file) : readValue();
             boolean mark = secret && !given.startsWith(SecretSyntax.MARK);
-            byte[] body = (mark ? SecretSyntax.MARK + given : given).getBytes(StandardCharsets.UTF_8);
+            String marked = mark ? SecretSyntax.MARK + given : given;
+            if (request.isGiven()) {
+                var edit = new DraftRequest.Edit(key, marked, null, type == null ? null : type.word(), profile);
+                return request.submit(context, file, message, strategy, edits -> edits.editKeys(file, List.of(edit)));
+            }
+            byte[] body = marked.getBytes(StandardCharsets.UTF_8);
             ApiPath path = exemptions
                     .addTo(path(file, key, message.text(), profile))
                     .query("type", type == null ? null : type.word())
@@ -119,9 +128,9 @@ public final class KeyCommands {
         }
 
         private String readCurrentValue(Coordinate file) {
-            var request = ApiRequest.json(
+            var draft = ApiRequest.json(
                     "POST", ApiPath.file(file).resolve("draft", "edit"), new DraftRequest(null, null, null, List.of()));
-            return context.client().call(request, DraftResponse.class).body().keys().stream()
+            return context.client().call(draft, DraftResponse.class).body().keys().stream()
                     .filter(each ->
                             each.key().equals(key) && each.profile().equals(Objects.requireNonNullElse(profile, "")))
                     .reduce((earlier, later) -> later)
@@ -161,6 +170,9 @@ public final class KeyCommands {
         @Mixin
         StrategyOption strategy = new StrategyOption();
 
+        @Mixin
+        SubmitOption request = new SubmitOption();
+
         @Option(
                 names = "--profile",
                 paramLabel = "NAME",
@@ -173,6 +185,10 @@ public final class KeyCommands {
         @Override
         public Integer call() throws InterruptedException {
             Coordinate file = argument.file();
+            if (request.isGiven()) {
+                var edit = new DraftRequest.Edit(key, null, true, null, profile);
+                return request.submit(context, file, message, strategy, edits -> edits.editKeys(file, List.of(edit)));
+            }
             ApiPath path = path(file, key, message.text(), profile).query("strategy", strategy.word());
             return send(context, file, ApiRequest.of("DELETE", emergency.addTo(path)));
         }

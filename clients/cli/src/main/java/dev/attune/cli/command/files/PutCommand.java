@@ -12,6 +12,7 @@ import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.OverlayNote;
 import dev.attune.cli.command.support.StrategyOption;
+import dev.attune.cli.command.support.SubmitOption;
 import dev.attune.cli.command.tuning.PolicyPreview;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.config.edit.SecretMarks;
@@ -50,6 +51,9 @@ public final class PutCommand extends BaseCommand {
     @Mixin
     StrategyOption strategy = new StrategyOption();
 
+    @Mixin
+    SubmitOption request = new SubmitOption();
+
     @Option(
             names = {"--if-release", "--base"},
             paramLabel = "N",
@@ -77,18 +81,15 @@ public final class PutCommand extends BaseCommand {
                 ? given.getBytes(StandardCharsets.UTF_8)
                 : EmptyPipeCheck.readContent(context, file.environment(), source == null ? "-" : source);
 
+        byte[] content = secret
+                ? SecretMarks.markWholeFile(Bytes.wrap(text), format == Format.BINARY)
+                        .unsafeArray()
+                : text;
+        if (request.isGiven())
+            return request.submit(context, file, message, strategy, edits -> edits.put(file, content));
         ApiClient client = context.client();
         var api = new FileApi(client, strategy, exemptions::addTo);
-
-        ApiResponse<PublishResponse> release = api.put(
-                file,
-                secret
-                        ? SecretMarks.markWholeFile(Bytes.wrap(text), format == Format.BINARY)
-                                .unsafeArray()
-                        : text,
-                message.text(),
-                base,
-                format);
+        ApiResponse<PublishResponse> release = api.put(file, content, message.text(), base, format);
         context.answer(
                 release.json(),
                 () -> "released " + FileAddress.show(file) + " as release "

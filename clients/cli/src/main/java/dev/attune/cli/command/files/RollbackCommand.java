@@ -9,6 +9,7 @@ import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
+import dev.attune.cli.command.support.SubmitOption;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.model.config.Coordinate;
 import picocli.CommandLine.Command;
@@ -31,6 +32,9 @@ public final class RollbackCommand extends BaseCommand {
     @Mixin
     StrategyOption strategy = new StrategyOption();
 
+    @Mixin
+    SubmitOption request = new SubmitOption();
+
     @Option(names = "--force", description = "Roll back in a strict environment even if an imported file was deleted.")
     boolean force;
 
@@ -41,6 +45,10 @@ public final class RollbackCommand extends BaseCommand {
     public Integer call() throws InterruptedException {
         Coordinate file = argument.file();
         ApiClient client = context.client();
+        if (request.isGiven()) {
+            byte[] content = new FileApi(client).content(file, target).bytes();
+            return request.submit(context, file, message, strategy, edits -> edits.replace(file, content));
+        }
         ApiResponse<PublishResponse> release =
                 new FileApi(client, strategy, emergency::addTo).rollback(file, target, message.text(), force);
         context.answer(

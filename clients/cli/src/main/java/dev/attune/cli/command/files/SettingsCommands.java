@@ -17,7 +17,9 @@ import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -156,6 +158,13 @@ public final class SettingsCommands {
                 description = "The reason for the freeze, shown to whoever tries to release.")
         String reason = "";
 
+        @Option(
+                names = "--app-approvals",
+                paramLabel = "APP=N",
+                description =
+                        "The approvals that the changes of this application need instead; APP= removes the rule. Repeatable.")
+        @Nullable Map<String, String> applicationApprovals;
+
         @Option(names = "--thaw", description = "Remove all freezes.")
         boolean thaw;
 
@@ -217,7 +226,8 @@ public final class SettingsCommands {
                                     restart,
                                     strategy,
                                     voteSeconds,
-                                    emergencyPolicies)
+                                    emergencyPolicies,
+                                    applicationApprovals)
                             .anyMatch(Objects::nonNull)
                     || hasBudget();
             JsonNode shown = change
@@ -255,7 +265,21 @@ public final class SettingsCommands {
                             ? old.emergencyPolicies()
                             : ApiValues.emptyToNull(emergencyPolicies.stream()
                                     .filter(each -> !each.isEmpty())
-                                    .toList()));
+                                    .toList()),
+                    updateApprovals(old.applicationApprovals()));
+        }
+
+        private @Nullable Map<String, Integer> updateApprovals(@Nullable Map<String, Integer> old) {
+            if (applicationApprovals == null) return old;
+            Map<String, Integer> next = new TreeMap<>(old == null ? Map.of() : old);
+            applicationApprovals.forEach((application, count) -> {
+                if (count.isEmpty()) next.remove(application);
+                else if (count.matches("[0-9]{1,2}")) next.put(application, Integer.valueOf(count));
+                else
+                    throw new IllegalArgumentException(
+                            "--app-approvals: " + count + " (expected: a number, as in payments=2)");
+            });
+            return next;
         }
 
         private Tuning updateBudgets(Tuning old) {

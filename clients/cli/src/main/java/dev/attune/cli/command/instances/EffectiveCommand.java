@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.attune.api.instances.EffectiveResponse;
 import dev.attune.cli.api.ApiPath;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.output.Table;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -57,6 +59,9 @@ public final class EffectiveCommand extends BaseCommand {
             description = "Print the result of a template instead, as the agent of the instance would write it.")
     @Nullable String render;
 
+    @Option(names = "--reveal", description = "Print secrets in plaintext. The audit log records this.")
+    boolean reveal;
+
     @Override
     public Integer call() {
         String[] parts = address.split("/", -1);
@@ -72,6 +77,7 @@ public final class EffectiveCommand extends BaseCommand {
                                 .query("instance", instance)
                                 .query("ip", ip)
                                 .query("labels", pairs.toString())
+                                .query("secrets", chooseSecrets())
                                 .flag("render", render != null),
                         EffectiveResponse.class);
         if (render != null) {
@@ -99,6 +105,13 @@ public final class EffectiveCommand extends BaseCommand {
         if (!open.isEmpty())
             context.terminal().say("attune: no file defines " + String.join(", ", open) + ". The program has to.");
         return 0;
+    }
+
+    private @Nullable String chooseSecrets() {
+        if (reveal) return "reveal";
+        return new LevelLookup(context::client).enables(CompatibilityLevel.Behavior.COMMANDS_MASK_SECRETS)
+                ? "mask"
+                : null;
     }
 
     private String findResult(List<EffectiveResponse.Template> templates, String file) {

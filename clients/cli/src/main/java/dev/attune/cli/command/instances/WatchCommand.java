@@ -2,6 +2,7 @@ package dev.attune.cli.command.instances;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.SubscriptionOptions;
 import dev.attune.cli.output.CliJson;
@@ -11,8 +12,10 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
+import dev.attune.model.config.Placeholders;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,12 +54,13 @@ public final class WatchCommand extends BaseCommand {
     public Integer call() throws InterruptedException {
         TerminationSignal.accept(context.terminal());
         subscription.place(place);
+        boolean masks = new LevelLookup(context::client).enables(CompatibilityLevel.Behavior.COMMANDS_MASK_SECRETS);
         var left = new CountDownLatch(count > 0 ? count : 1);
         try (AttuneClient client = subscription.client(context.connection());
                 Config config = subscription.watch(client)) {
             config.onChange(change -> {
                 if (count > 0 && left.getCount() == 0) return;
-                show(change);
+                show(change, masks);
                 if (count > 0) left.countDown();
             });
             context.terminal()
@@ -70,9 +74,9 @@ public final class WatchCommand extends BaseCommand {
         return 0;
     }
 
-    private void show(ConfigChange change) {
+    private void show(ConfigChange change, boolean masks) {
         if (context.json()) {
-            context.terminal().print(CliJson.line(json(change)));
+            context.terminal().print(CliJson.line(json(change, masks)));
             return;
         }
         var text = new StringBuilder("revision " + change.after().revision());
@@ -82,8 +86,8 @@ public final class WatchCommand extends BaseCommand {
         }
         for (String key : changedKeys(change)) {
             text.append("\n  ").append(key).append(": ");
-            text.append(valueOf(change.before(), key).orElse("(none)")).append(" → ");
-            text.append(valueOf(change.after(), key).orElse("(none)"));
+            text.append(display(change.before(), key, masks).orElse("(none)")).append(" → ");
+            text.append(display(change.after(), key, masks).orElse("(none)"));
         }
         context.terminal().print(SafeText.of(text.toString()));
     }
@@ -104,7 +108,19 @@ public final class WatchCommand extends BaseCommand {
                         : snapshot.keys().get(key));
     }
 
-    private static ObjectNode json(ConfigChange change) {
+    private static Optional<String> display(ConfigSnapshot snapshot, String key, boolean masks) {
+        return valueOf(snapshot, key).map(value -> masks && hasSecret(snapshot, value) ? MaskedSecrets.MASK : value);
+    }
+
+    /** A placeholder can bring a secret into any key. */
+    private static boolean hasSecret(ConfigSnapshot snapshot, String value) {
+        String escaped = Placeholders.ofText(value);
+        return snapshot.files().values().stream()
+                .flatMap(file -> MaskedSecrets.listPlaintexts(file).stream())
+                .anyMatch(secret -> escaped.contains(secret) || value.contains(secret));
+    }
+
+    private static ObjectNode json(ConfigChange change, boolean masks) {
         ObjectNode json = CliJson.object().put("revision", change.after().revision());
         ArrayNode files = json.putArray("files");
         for (String name : change.changedFiles()) {
@@ -116,8 +132,8 @@ public final class WatchCommand extends BaseCommand {
         ObjectNode keys = json.putObject("keys");
         for (String key : changedKeys(change)) {
             ObjectNode each = keys.putObject(key);
-            valueOf(change.before(), key).ifPresent(value -> each.put("old", value));
-            valueOf(change.after(), key).ifPresent(value -> each.put("new", value));
+            display(change.before(), key, masks).ifPresent(value -> each.put("old", value));
+            display(change.after(), key, masks).ifPresent(value -> each.put("new", value));
         }
         return json;
     }

@@ -5,13 +5,16 @@ import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.PlanExecutor;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.output.Terminal;
+import dev.attune.config.settings.CompatibilityLevel;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
 /** The rollout options of {@code apply}. Without options, rollouts follow the rollout policy. */
@@ -38,6 +41,16 @@ public final class ApplyRollouts {
             @Override
             public boolean isRequested() {
                 return options.given() || options.quorum != null;
+            }
+
+            @Override
+            public @Nullable StartRolloutRequest findRequested() {
+                // Below that level, a node may not know the field, and the strategy can be chosen after the approval.
+                return body.replacesDefault()
+                                && new LevelLookup(source::client)
+                                        .enables(CompatibilityLevel.Behavior.APPROVAL_BINDS_DEFAULT)
+                        ? body
+                        : null;
             }
 
             @Override

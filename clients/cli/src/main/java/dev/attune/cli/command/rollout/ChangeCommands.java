@@ -6,24 +6,20 @@ import dev.attune.api.changes.ChangeDetails;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.drafts.DraftRequest;
-import dev.attune.api.drafts.DraftResponse;
-import dev.attune.api.files.FileResponse;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.StartRolloutRequest;
-import dev.attune.api.transfer.ImportCheckRequest;
-import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.DryRunVotes;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.ChangeEdits;
 import dev.attune.cli.command.support.ChangeLister;
 import dev.attune.cli.command.support.ChangeSubmitter;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.EmergencyOption;
 import dev.attune.cli.command.support.EmptyPipeCheck;
-import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.MessageOption;
@@ -32,20 +28,15 @@ import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
-import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +57,7 @@ public final class ChangeCommands {
         change.addSubcommand("create", new Create());
         change.addSubcommand("list", new ListAll());
         change.addSubcommand("show", new Show());
-        for (String step : List.of("submit", "approve", "reject", "reopen", "rollback"))
+        for (String step : List.of("submit", "approve", "reject", "close", "reopen", "rollback"))
             change.addSubcommand(step, stepCommand(step));
         change.addSubcommand("release", new Release());
         change.addSubcommand("schedule", new Schedule());
@@ -87,6 +78,7 @@ public final class ChangeCommands {
                             case "submit" -> "Submit a draft change request for approval.";
                             case "approve" -> "Approve another user's change request.";
                             case "reject" -> "Reject a change request.";
+                            case "close" -> "Close a change request that is no longer wanted.";
                             case "reopen" -> "Reopen a change request as a draft, and remove its approvals.";
                             default -> "Roll back all files of a released change request.";
                         });
@@ -105,6 +97,12 @@ public final class ChangeCommands {
 
     private static void print(CommandContext context, ApiResponse<ChangeInfo> response) {
         context.answer(response, change -> "change " + change.id() + " is " + change.state());
+    }
+
+    /** The note of an approved change says why its release has failed. */
+    private static String describeState(ChangeInfo change) {
+        if (Boolean.TRUE.equals(change.outdated())) return change.state() + " (conflict)";
+        return change.state() + (change.state().equals("APPROVED") && change.note() != null ? " (not released)" : "");
     }
 
     @Command(
@@ -152,20 +150,20 @@ public final class ChangeCommands {
         @Override
         public Integer call() throws IOException {
             ApiClient client = context.client();
+            ChangeEdits editor = new ChangeEdits(client, plaintext);
             List<ChangeRequest.Edit> edits = new ArrayList<>();
             for (Map.Entry<String, String> put : puts.entrySet()) {
                 byte[] text = EmptyPipeCheck.readContent(context, environment, put.getValue());
-                Coordinate file = FileAddress.parse(environment + "/" + put.getKey(), null);
-                long base = base(client, file);
-                edits.add(toEdit(file, base, base == 0 ? text : keepTunedValues(client, file, text)));
+                edits.add(editor.put(parseFile(put.getKey()), text));
             }
             ReleaseCommand.groupByFile(sets)
-                    .forEach((address, keys) ->
-                            edits.add(setKeys(client, FileAddress.parse(environment + "/" + address, null), keys)));
-            for (String delete : deletes) {
-                Coordinate file = FileAddress.parse(environment + "/" + delete, null);
-                edits.add(toEdit(file, base(client, file), null));
-            }
+                    .forEach((address, keys) -> edits.add(editor.editKeys(
+                            parseFile(address),
+                            keys.entrySet().stream()
+                                    .map(each ->
+                                            new DraftRequest.Edit(each.getKey(), each.getValue(), null, null, null))
+                                    .toList())));
+            for (String delete : deletes) edits.add(editor.replace(parseFile(delete), null));
             StartRolloutRequest rollout = how.checkGiven(context.terminal()) ? how.body(context, "", List.of()) : null;
             var body = new ChangeRequest(message.text(), edits, rollout, at, null);
             if (submit) {
@@ -179,70 +177,8 @@ public final class ChangeCommands {
             return 0;
         }
 
-        /** The base is read first, so a concurrent release causes a conflict. */
-        private ChangeRequest.Edit setKeys(ApiClient client, Coordinate file, Map<String, String> keys) {
-            long base = base(client, file);
-            List<DraftRequest.Edit> edits = keys.entrySet().stream()
-                    .map(each -> new DraftRequest.Edit(each.getKey(), each.getValue(), null, null, null))
-                    .toList();
-            DraftResponse draft = client.call(
-                            ApiRequest.json(
-                                    "POST",
-                                    ApiPath.file(file).resolve("draft", "edit"),
-                                    new DraftRequest(null, null, null, edits)),
-                            DraftResponse.class)
-                    .body();
-            return toEdit(
-                    file,
-                    base,
-                    draft.base64() == null
-                            ? Objects.requireNonNull(draft.text()).getBytes(StandardCharsets.UTF_8)
-                            : Base64.getDecoder().decode(draft.base64()));
-        }
-
-        /** A change names its base release and is released as written, so the tuned values must be in its content. */
-        private byte[] keepTunedValues(ApiClient client, Coordinate file, byte[] text) {
-            var entry = new ImportCheckRequest.Entry(
-                    file.application(),
-                    file.cluster(),
-                    file.file(),
-                    Base64.getEncoder().encodeToString(text));
-            var request = ApiRequest.json(
-                    "POST",
-                    ApiPath.environment(environment).resolve("import", "check"),
-                    new ImportCheckRequest(null, List.of(entry)));
-            var checked = client.call(request, ImportCheckResponse.class)
-                    .body()
-                    .files()
-                    .get(0);
-            return checked.tuned() == null
-                    ? text
-                    : Base64.getDecoder().decode(Objects.requireNonNull(checked.base64()));
-        }
-
-        private ChangeRequest.Edit toEdit(Coordinate file, long base, byte @Nullable [] bytes) {
-            EncodedContent content = EncodedContent.of(bytes);
-            return new ChangeRequest.Edit(
-                    file.application(),
-                    file.cluster(),
-                    file.file(),
-                    base,
-                    content.text(),
-                    content.base64(),
-                    plaintext ? true : null,
-                    null);
-        }
-
-        private static long base(ApiClient client, Coordinate file) {
-            try {
-                return client.get(ApiPath.file(file), FileResponse.class)
-                        .body()
-                        .info()
-                        .release();
-            } catch (AttuneException e) {
-                if (e.code() == ErrorCode.NOT_FOUND) return 0;
-                throw e;
-            }
+        private Coordinate parseFile(String address) {
+            return FileAddress.parse(environment + "/" + address, null);
         }
     }
 
@@ -259,7 +195,7 @@ public final class ChangeCommands {
                 for (var each : changes.changes())
                     table.row(
                             each.id(),
-                            each.state(),
+                            describeState(each),
                             each.author(),
                             TimeFormatter.show(each.created()),
                             each.edits().size(),
@@ -361,7 +297,7 @@ public final class ChangeCommands {
         }
 
         static boolean hasReason(String step) {
-            return step.equals("approve") || step.equals("reject") || step.equals("rollback");
+            return !step.equals("submit") && !step.equals("reopen");
         }
 
         @Override
@@ -370,15 +306,17 @@ public final class ChangeCommands {
                     .resolve(id, step)
                     .queryUnlessEmpty("message", hasReason(step) ? message.text() : "")
                     .queryUnlessEmpty("digest", digest);
-            sendAndPrint(context, context.client(), ApiRequest.of("POST", path));
+            ApiClient client = context.client();
+            sendAndPrint(context, client, ApiRequest.of("POST", path));
+            client.delivery().ifPresent(context.terminal()::say);
             return 0;
         }
     }
 
     @Command(
             description = {
-                "Release an approved change request. All files are released at once, unless the author requested a rollout.",
-                "Passing --strategy or --wait also starts a rollout. With --wait, the"
+                "Release an approved change request. All files are released at once, unless the author requested a rollout or a rollout policy applies.",
+                "--wait also starts a rollout, and so does --strategy where no approvals are required. With --wait, the"
                         + " command exits with 0 if the rollout succeeded, 8 if it was aborted and 9 if it was"
                         + " rolled back."
             })

@@ -13,6 +13,7 @@ import dev.attune.cli.command.support.ComparisonText;
 import dev.attune.cli.command.support.EnvironmentPair;
 import dev.attune.cli.command.support.ExposedReleaseOffer;
 import dev.attune.cli.command.support.MessageOption;
+import dev.attune.cli.command.support.TransferOptions;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = {
             "Copy files or keys from one environment to another.",
-            "Environment-specific keys and the target's secrets are skipped. Lists and flags are copied whole. If the target environment requires approvals, a change request is submitted."
+            "Environment-specific keys and the target's secrets are skipped, and new secrets arrive without a value. Lists and flags are copied whole. If the target environment requires approvals, a change request is submitted, which a later run releases."
         })
 public final class PromoteCommand extends BaseCommand {
     @Parameters(
@@ -64,6 +65,9 @@ public final class PromoteCommand extends BaseCommand {
     boolean yes;
 
     @Mixin
+    TransferOptions transfer = new TransferOptions();
+
+    @Mixin
     MessageOption message = new MessageOption();
 
     @Mixin
@@ -85,6 +89,8 @@ public final class PromoteCommand extends BaseCommand {
             }
             response = send(client, pair, false, response.body().digest(), strategy);
         }
+        for (String id : ApiValues.orEmpty(response.body().withdrawn()))
+            context.terminal().say("Withdrew change " + id + ", which is obsolete.");
         Long number = response.body().rollout();
         if (number != null && rollout.waits())
             return new RolloutView(context, RolloutCommands.path(pair.to()).resolve(number), false).follow(client);
@@ -114,7 +120,9 @@ public final class PromoteCommand extends BaseCommand {
                 message.text(),
                 planOnly ? "dry-run" : "release",
                 digest,
-                strategy);
+                strategy,
+                transfer.copiesSecrets() ? true : null,
+                ApiValues.emptyToNull(transfer.undoEmergency()));
         return client.call(
                 ApiRequest.json("POST", ApiPath.environment(pair.to()).resolve("promote"), body),
                 PromoteResponse.class);

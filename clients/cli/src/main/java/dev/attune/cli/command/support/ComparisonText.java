@@ -5,6 +5,7 @@ import dev.attune.api.promotion.CompareResponse;
 import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteResponse;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.SafeText;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class ComparisonText {
             for (ComparedKey key : file.skipped())
                 lines.add("  skipped " + (key.key().equals("*") ? "the file" : formatName(key)) + ": "
                         + explainSkip(target, key));
+            ApiValues.orEmpty(file.warnings()).forEach(warning -> lines.add("  warning: " + SafeText.of(warning)));
         }
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
@@ -60,8 +62,9 @@ public final class ComparisonText {
         if (key.environmentSpecific()) return "environment-specific";
         if (key.status().equals("target-only")) return "only in " + target;
         if (key.status().equals("not-compared")) return "a secret that you may not read";
-        return "a secret of " + target + "; to overwrite it, name the file"
-                + (key.key().equals("*") ? "" : " and --key");
+        return key.key().equals("*")
+                ? "it has secrets; to copy it, name the file, and add --copy-secrets for their values"
+                : "a secret; to overwrite it in " + target + ", name the file and --key";
     }
 
     private static String formatChange(ComparedKey key) {

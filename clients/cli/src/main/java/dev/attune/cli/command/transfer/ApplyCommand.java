@@ -13,6 +13,7 @@ import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.MessageOption;
+import dev.attune.cli.command.support.TransferOptions;
 import dev.attune.cli.migration.SkippedFile;
 import dev.attune.cli.migration.SourceSystem;
 import dev.attune.cli.output.CliJson;
@@ -95,6 +96,9 @@ public final class ApplyCommand extends BaseCommand {
     boolean replaceSettings;
 
     @Mixin
+    TransferOptions transfer = new TransferOptions();
+
+    @Mixin
     PollOptions poll = new PollOptions();
 
     @Mixin
@@ -134,6 +138,9 @@ public final class ApplyCommand extends BaseCommand {
         if (poll.watch && (dryRun || check || mirror.verify || replaceSettings || !deleteSecrets.isEmpty()))
             throw new IllegalArgumentException(
                     "--watch cannot be combined with --dry-run, --check, --verify, --replace-settings or --delete-secret");
+        if (poll.watch && (transfer.copiesSecrets() || !transfer.undoEmergency().isEmpty()))
+            throw new IllegalArgumentException(
+                    "--copy-secrets and --undo-emergency are for a single run, without --watch");
         String[] names = (location == null ? readEnvironment() : target.replaceFirst("/$", "")).split("/", 2);
         String environment = Names.require("environment", names[0]);
         try (ApplySource origin = open(environment, names.length == 2 ? names[1] : null)) {
@@ -180,6 +187,9 @@ public final class ApplyCommand extends BaseCommand {
         boolean release = !dryRun && !check;
         ApplyPlan plan = new ApplyPlanner(source, content.files(), context.terminal())
                 .deleteSecrets(deleteSecrets)
+                .copySecrets(transfer.copiesSecrets())
+                // A check reports an emergency release as the difference that it is.
+                .undoEmergency(check ? List.of("*") : transfer.undoEmergency())
                 .plan(pruneRule, release);
         if (plan.changes().size() > 1 && plan.problems().isEmpty() && !split && !check)
             throw new IllegalArgumentException(

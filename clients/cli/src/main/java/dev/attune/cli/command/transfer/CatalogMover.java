@@ -163,6 +163,7 @@ final class CatalogMover {
     private ApplyPlan plan(SourceClient source, ImportedEnvironment files, Map<Coordinate, Long> deleted)
             throws IOException, InterruptedException {
         ApplyPlan plan = new ApplyPlanner(source, files, context.terminal())
+                .copySecrets(true)
                 .delete(deleted)
                 .plan(ApplyPlanner.PruneRule.NEVER, true);
         if (!plan.problems().isEmpty())

@@ -6,9 +6,12 @@ import dev.attune.cli.migration.ImportOptions;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceFiles;
 import dev.attune.cli.migration.SourceSystem;
+import dev.attune.cli.repository.GitBranch;
+import dev.attune.cli.repository.GitCheckout;
 import dev.attune.model.config.Names;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +28,11 @@ record FolderSource(Path path, String environment, @Nullable String application,
 
     @Override
     public Content read() throws IOException {
-        return new Content(readFiles(), "");
+        return new Content(readFiles(), describeCommit().orElse(""));
+    }
+
+    private Optional<String> describeCommit() throws IOException {
+        return GitCheckout.findCommit(path).map(GitBranch.Commit::describe);
     }
 
     private ImportedEnvironment readFiles() throws IOException {
@@ -44,6 +51,12 @@ record FolderSource(Path path, String environment, @Nullable String application,
     public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         ApplyPlan plan = loop.plan(readFiles(), prune);
         plan.requireValid(environment, "nothing was applied");
-        return loop.execute(plan, "Apply " + path.getFileName()).hasFailed() ? ApplyCommand.DRIFT : 0;
+        return loop.execute(
+                                plan,
+                                (plan.hasDrift() ? describeCommit() : Optional.<String>empty())
+                                        .orElse("Apply " + path.getFileName()))
+                        .hasFailed()
+                ? ApplyCommand.DRIFT
+                : 0;
     }
 }

@@ -14,7 +14,6 @@ import java.io.IOException;
 
 /** The newest commit of a Git branch. */
 final class GitSource implements ApplySource {
-    private static final int MESSAGE_LENGTH_MAX = 500;
 
     private final String environment;
     private final String address;
@@ -50,7 +49,7 @@ final class GitSource implements ApplySource {
     @Override
     public Content read() throws IOException {
         Commit commit = fetch();
-        return new Content(readFiles(commit), describe(commit));
+        return new Content(readFiles(commit), commit.describe());
     }
 
     @Override
@@ -65,8 +64,8 @@ final class GitSource implements ApplySource {
                             + ". The next commit, or --self-heal, undoes that."));
             return plan.hasDrift() ? ApplyCommand.DRIFT : 0;
         }
-        if (plan.hasDrift()) loop.report(name + ": " + subject(commit));
-        PlanResult result = loop.execute(plan, describe(commit));
+        if (plan.hasDrift()) loop.report(name + ": " + commit.subject());
+        PlanResult result = loop.execute(plan, commit.describe());
         if (result.isComplete() && plan.releasing() == 0) appliedCommit = commit.id();
         return result.hasFailed() ? ApplyCommand.DRIFT : 0;
     }
@@ -83,18 +82,6 @@ final class GitSource implements ApplySource {
 
     private static String name(Commit commit) {
         return "commit " + commit.id().substring(0, 10);
-    }
-
-    private static String subject(Commit commit) {
-        return truncate(commit.message().lines().findFirst().orElse(""));
-    }
-
-    private static String describe(Commit commit) {
-        return subject(commit) + "\n\n" + truncate(commit.author()) + ", commit " + commit.id();
-    }
-
-    private static String truncate(String text) {
-        return text.substring(0, Math.min(text.length(), MESSAGE_LENGTH_MAX));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.MessageOption;
+import dev.attune.cli.command.support.TransferOptions;
 import dev.attune.cli.migration.ImportedEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,14 +46,19 @@ public final class ImportEnvironmentCommand extends BaseCommand {
     @Mixin
     MessageOption message = new MessageOption();
 
+    @Mixin
+    TransferOptions transfer = new TransferOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path path = context.workingDirectory().resolve(source);
         ImportedEnvironment imported = form.form.read(form.options(environment), path);
         if (!replaceSettings) imported = imported.withoutSchemaRemovals();
         SourceClient client = form.connect(context, environment, ImportSource.locate(path));
-        ApplyPlan plan =
-                new ApplyPlanner(client, imported, context.terminal()).plan(ApplyPlanner.PruneRule.NEVER, !dryRun);
+        ApplyPlan plan = new ApplyPlanner(client, imported, context.terminal())
+                .copySecrets(transfer.copiesSecrets())
+                .undoEmergency(transfer.undoEmergency())
+                .plan(ApplyPlanner.PruneRule.NEVER, !dryRun);
         ImportedRules rules = new ImportedRules(client, imported);
         if (dryRun) ImportReport.print(context, client, plan, null, rules.describe(replaceSettings));
         plan.requireValid(environment, "nothing was imported");

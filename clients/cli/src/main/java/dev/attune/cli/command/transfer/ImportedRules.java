@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The environment settings that come with an import. They are stored last, because they may forbid the import's releases. */
 final class ImportedRules {
     private static final EnvironmentSettingsResponse UNSET =
-            new EnvironmentSettingsResponse(0, List.of(), 0, 0, null, null, null, null, null);
+            new EnvironmentSettingsResponse(0, List.of(), 0, 0, null, null, null, null, null, null);
 
     private final ApiClient client;
     private final ApiPath path;

@@ -52,7 +52,8 @@ public record AppView(
                     Pointer.decode(each).withoutAudiences());
         EnvironmentSettings rule = settings.keyValues().isEmpty()
                 ? EnvironmentSettings.NONE
-                : EnvironmentSettings.decode(settings.keyValues().get(0).value());
+                : EnvironmentSettings.decode(settings.keyValues().get(0).value())
+                        .forApplications(List.of(application));
         return new AppView(
                 environment, application, pointers, rule, live.value(), live.unknown(), reads.compatibilityLevel());
     }

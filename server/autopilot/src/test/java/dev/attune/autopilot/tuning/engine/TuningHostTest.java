@@ -458,8 +458,8 @@ class TuningHostTest {
         bed.put(TuningFixture.FILE, "queue:\n  size: true\n");
         policy(FLAG_POLICY);
         var freeze = new EnvironmentSettings.Freeze(0, Long.MAX_VALUE, "sale");
-        var rules =
-                new EnvironmentSettings(1, List.of(freeze), 0, 0, TuningBudgets.DEFAULT, false, null, List.of(granted));
+        var rules = new EnvironmentSettings(
+                1, List.of(freeze), 0, 0, TuningBudgets.DEFAULT, false, null, List.of(granted), null);
         Futures.await(bed.keyspace.write(
                 new Command.Mutate(null, Operation.Put.of(EnvironmentSettings.key("prod"), rules.encode()))));
 

@@ -40,7 +40,7 @@ public final class EventExtractor {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventExtractor.class);
     private static final Pattern SOURCE = Pattern.compile(
-            "\\x00(?:change/|instance/|launch-failure/|notify/(?:alert|emergency)/|file/[^/]+/[^/]+/active/|rollout/).*");
+            "\\x00(?:change/|instance/|launch-failure/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|rollout/).*");
     private static final int NAMES_SHOWN = 5;
     private static final long CRASH_LOOP_MILLIS = 3_600_000;
 
@@ -90,6 +90,7 @@ public final class EventExtractor {
             case "rollout" -> readRollout(put, previous);
             default -> {
                 if (path[1].equals("emergency")) addEmergency(Records.read(put.value(), EmergencyRelease.class));
+                else if (path[1].equals("rules")) addRelaxedRules(Records.read(put.value(), RelaxedRules.class));
                 else addAlert(path[2], path[3], path[4], path[5], put.value().toUtf8());
             }
         }
@@ -251,6 +252,13 @@ public final class EventExtractor {
         Notification notification =
                 create(EventType.EMERGENCY_RELEASE, scope, summary, Map.of("author", release.author()));
         found.add(new Occurrence.Plain(notification.withMessage(release.reason())));
+    }
+
+    private void addRelaxedRules(RelaxedRules rules) {
+        String summary = rules.author() + " relaxed the rules of " + rules.environment() + ": " + join(rules.changes());
+        Scope scope = new Scope(rules.environment(), List.of(), List.of());
+        found.add(new Occurrence.Plain(
+                create(EventType.RULES_RELAXED, scope, summary, Map.of("author", rules.author()))));
     }
 
     private record Scope(String environment, List<String> applications, List<ReleasedFile> files) {}

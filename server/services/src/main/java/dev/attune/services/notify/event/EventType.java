@@ -16,6 +16,8 @@ public enum EventType {
     CHANGE_APPROVED,
     /** A release skipped approvals and freezes. */
     EMERGENCY_RELEASE,
+    /** Approvals were lowered, or a freeze was removed. */
+    RULES_RELAXED,
     /** A reviewer rejected a change. */
     CHANGE_REJECTED,
     /** A scheduled change could not be released. */

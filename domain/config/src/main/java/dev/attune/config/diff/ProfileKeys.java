@@ -1,24 +1,24 @@
-package dev.attune.services.pipeline;
+package dev.attune.config.diff;
 
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.Part;
 import dev.attune.model.Bytes;
-import dev.attune.services.memory.NodeLimits;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reads the keys of all Spring profiles of a content into one map. */
-final class ProfileKeys {
+public final class ProfileKeys {
     private ProfileKeys() {}
 
     /** Returns the values by {@code KEY} or {@code PROFILE:KEY}; empty if the content has no keys or is invalid. */
-    static Optional<Map<String, String>> read(String file, Format format, Bytes content) {
+    public static Optional<Map<String, String>> read(String file, Format format, Bytes content, ParseLimits limits) {
         if (!format.hasKeys()) return Optional.empty();
         try {
-            Document document = Document.stored(file, format, content, NodeLimits.parsing());
+            Document document = Document.stored(file, format, content, limits);
             if (document.keys() == null) return Optional.empty();
             Map<String, String> values = new TreeMap<>();
             for (Part part : document.documents())

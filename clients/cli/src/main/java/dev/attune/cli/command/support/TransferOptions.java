@@ -1,0 +1,27 @@
+package dev.attune.cli.command.support;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options with which {@code apply} and {@code promote} do what they avoid by default. Filled by picocli. */
+public final class TransferOptions {
+    @Option(
+            names = "--copy-secrets",
+            description = "Also copy the values of another environment's secrets. The audit log records this.")
+    private boolean copySecrets;
+
+    @Option(
+            names = "--undo-emergency",
+            paramLabel = "KEY",
+            description = "Overwrite the value that an emergency release gave this key; * for all. Repeatable.")
+    private List<String> undoEmergency = new ArrayList<>();
+
+    public boolean copiesSecrets() {
+        return copySecrets;
+    }
+
+    public List<String> undoEmergency() {
+        return undoEmergency;
+    }
+}

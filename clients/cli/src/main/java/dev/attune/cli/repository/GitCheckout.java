@@ -1,0 +1,47 @@
+package dev.attune.cli.repository;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.eclipse.jgit.api.Git;
+import org.eclipse.jgit.api.StatusCommand;
+import org.eclipse.jgit.api.errors.GitAPIException;
+import org.eclipse.jgit.api.errors.JGitInternalException;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.eclipse.jgit.treewalk.TreeWalk;
+
+/** Reads the Git work tree that a local folder is in. */
+public final class GitCheckout {
+    private GitCheckout() {}
+
+    /** Returns the checked-out commit, if the folder is exactly as that commit has it. */
+    public static Optional<GitBranch.Commit> findCommit(Path folder) throws IOException {
+        Path real = folder.toRealPath();
+        Path root = real;
+        while (root != null && !Files.exists(root.resolve(".git"))) root = root.getParent();
+        if (root == null) return Optional.empty();
+        String path = root.relativize(real).toString().replace('\\', '/');
+        try (Repository repository =
+                new FileRepositoryBuilder().setWorkTree(root.toFile()).build()) {
+            ObjectId head = repository.resolve(Constants.HEAD);
+            if (head == null) return Optional.empty();
+            RevCommit commit = repository.parseCommit(head);
+            StatusCommand status = Git.wrap(repository).status();
+            if (!path.isEmpty()) {
+                try (TreeWalk tracked = TreeWalk.forPath(repository, path, commit.getTree())) {
+                    if (tracked == null) return Optional.empty();
+                }
+                status.addPath(path);
+            }
+            return status.call().isClean() ? Optional.of(GitBranch.Commit.of(commit)) : Optional.empty();
+        } catch (IOException | GitAPIException | JGitInternalException e) {
+            // The files can be applied without a commit in their message.
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.attune.services.changes;
+
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.change.ChangeFlow;
+import dev.attune.config.change.ChangeState;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.changes.StoredChanges.Held;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.PreparedWrite;
+import dev.attune.services.pipeline.WritePipeline;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Undoes a released change as a whole, as a new change. The instances vote on it as on any write. */
+public final class ChangeRollback {
+
+    private final Transactions transactions;
+    private final WritePipeline pipeline;
+    private final Audit audit;
+
+    ChangeRollback(KeyspaceClient reads, WritePipeline pipeline, Audit audit) {
+
+        this.transactions = new Transactions(reads);
+        this.pipeline = pipeline;
+        this.audit = audit;
+    }
+
+    /** The change that undoes another, and a warning about the secrets that it changes. */
+    public record Result(Delivered<Change> undo, Optional<String> warning) {}
+
+    Result run(Supplier<Held> change, String undoId, String who, String message) {
+        return transactions.run(view -> commit(view, change.get(), undoId, who, message));
+    }
+
+    private Result commit(StoreView view, Held held, String undoId, String who, String message) {
+        held.flow().requireReleased(held.change());
+        String environment = held.environment();
+        String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
+        long now = audit.millis();
+        List<FileEdit> items = reverse(environment, held.change());
+        Batch batch = new Batch(items, new ReleaseMetadata(who, why, now, ReleaseMetadata.ANY_BASE), Clearance.UNDO);
+        PreparedWrite prepared = pipeline.prepareDelivery(view, batch, null, undoId);
+        Optional<String> warning = prepared.plan().describeRollback();
+        List<ChangeEdit> edits = items.stream().map(ChangeRollback::toEdit).toList();
+        Change pending = new Change(undoId, ChangeState.RELEASING, who, why, now, edits, List.of(), 0, "", List.of());
+        Change undo = ChangeFlow.released(pending, ChangeReleases.toResults(prepared.writes()));
+        boolean byRollout = prepared.writes().rollout() != null;
+
+        List<Operation> writes = new ArrayList<>();
+        writes.add(Operation.Put.of(Change.key(environment, undoId), (byRollout ? pending : undo).encode()));
+        writes.add(audit.record(
+                who, "change.rollback", environment + "/" + held.change().id(), why));
+        if (!byRollout) {
+            writes.addAll(held.next(held.flow().missed(held.change(), "rolled back by change " + undoId)));
+            writes.addAll(ChangeReleases.auditFiles(audit, who, environment, undo));
+        }
+        if (prepared.committer() != null || byRollout)
+            writes.addAll(storeTexts(environment, undoId, items, prepared.plan().files()));
+        return new Result(ChangeReleases.toResult(undo, prepared.commit(view, held.unchanged(), writes)), warning);
+    }
+
+    /** A change that its rollout returns can be released again, which needs its contents. */
+    private static List<Operation> storeTexts(
+            String environment, String id, List<FileEdit> items, List<FileSnapshot> files) {
+        List<Operation> writes = new ArrayList<>();
+        for (int i = 0; i < items.size(); i++)
+            if (items.get(i) instanceof FileEdit.RollBack back)
+                writes.add(Operation.Put.of(
+                        Change.textKey(environment, id, i),
+                        files.get(i).readRelease(back.release()).release().text()));
+        return writes;
+    }
+
+    private static List<FileEdit> reverse(String environment, Change change) {
+        List<FileEdit> items = new ArrayList<>();
+        for (int i = 0; i < change.edits().size(); i++) {
+            ChangeEdit edit = change.edits().get(i);
+            Change.Result result = change.results().get(i);
+            Coordinate file = change.file(environment, edit);
+            if (edit.canary() != null && edit.canary().rule() != null)
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "This change has set a canary rule. To undo it, run: attune canary drop " + file + " "
+                                + edit.canary().name());
+            items.add(
+                    result.before() == 0
+                            ? new FileEdit.Delete(file, result.after(), false)
+                            : new FileEdit.RollBack(file, result.after(), result.before()));
+        }
+        return items;
+    }
+
+    private static ChangeEdit toEdit(FileEdit item) {
+        Coordinate file = item.file();
+        return new ChangeEdit(
+                file.application(), file.cluster(), file.file(), item instanceof FileEdit.Delete, item.base());
+    }
+}

@@ -1,0 +1,183 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.diff.ProfileKeys;
+import dev.attune.config.format.Format;
+import dev.attune.config.record.Excerpts;
+import dev.attune.config.record.Records;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Digests;
+import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.memory.NodeLimits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that emergency releases gave one file, and that its source has not had since. A pipeline must not undo them by accident. A value
+ * counts only while it is current, so any other write ends its protection.
+ *
+ * @param revision the revision of the stored record; 0 for none
+ */
+public record EmergencyValues(Coordinate file, List<Entry> entries, long revision) {
+    private static final String FOLDER = "emergency/";
+    // Beyond this, the content is protected as a whole.
+    private static final int KEYS_MAX = 100;
+    private static final int REASON_LENGTH_MAX = 200;
+    private static final int NAMED_MAX = 5;
+
+    /**
+     * One protected value.
+     *
+     * @param key the key, or the name of the file for its whole content
+     * @param digest the SHA-256 of the stored value; empty if the release removed it
+     */
+    public record Entry(String key, String digest, String author, String reason) {}
+
+    private record Stored(List<Entry> entries) {}
+
+    /** Returns the files of an environment that have such values. Blocks. */
+    public static Map<Coordinate, EmergencyValues> list(KeyspaceClient store, String environment, ReadLevel level) {
+        Map<Coordinate, EmergencyValues> found = new HashMap<>();
+        for (KeyValue each : store.range(KeyRange.prefix(SystemKeys.of(FOLDER + environment + "/")), level)) {
+            EmergencyValues values = decode(each);
+            found.put(values.file, values);
+        }
+        return found;
+    }
+
+    private static EmergencyValues decode(KeyValue stored) {
+        String[] path = stored.key().toUtf8().split("/", 5);
+        return new EmergencyValues(
+                new Coordinate(path[1], path[2], path[3], path[4]),
+                Records.read(stored.value(), Stored.class).entries,
+                stored.modRevision());
+    }
+
+    private static Bytes key(Coordinate file) {
+        return SystemKeys.of(FOLDER + file);
+    }
+
+    /** Returns the write that records the values of an emergency release, unless that changes none for all instances. */
+    static Optional<Operation> planRecord(Plan.PlannedEdit planned, ReleaseMetadata metadata) {
+        FileEdit edit = planned.resolved().edit();
+        boolean releasesCanary = edit instanceof FileEdit.ReleaseCanary;
+        if (!edit.changesValuesForAll() && !releasesCanary) return Optional.empty();
+        FileSnapshot snapshot = planned.snapshot();
+        Coordinate file = edit.file();
+        Map<String, String> before =
+                digest(file, snapshot.format(), snapshot.current() == 0 ? null : snapshot.readCurrentContent());
+        Map<String, String> after = digest(
+                file,
+                snapshot.format(),
+                releasesCanary
+                        ? planned.exposures().get(0).content()
+                        : planned.resolved().bytes());
+        List<String> changed = findChangedKeys(file, before, after);
+        if (changed.isEmpty()) return Optional.empty();
+        String reason = Excerpts.truncate(metadata.message(), REASON_LENGTH_MAX);
+        // An earlier value of the same key stays, because the instances may yet refuse this release.
+        List<Entry> entries = snapshot.view().get(key(file)).stream()
+                .flatMap(stored -> decode(stored).entries.stream())
+                .filter(each -> isIn(each, before))
+                .collect(Collectors.toCollection(ArrayList::new));
+        changed.forEach(key -> entries.add(new Entry(key, after.getOrDefault(key, ""), metadata.author(), reason)));
+        return Optional.of(Operation.Put.of(key(file), Records.write(new Stored(entries))));
+    }
+
+    private static List<String> findChangedKeys(
+            Coordinate file, Map<String, String> before, Map<String, String> after) {
+        List<String> changed =
+                KeyDiff.between(before, after).stream().map(KeyDiff.Entry::key).toList();
+        if (changed.isEmpty()) return changed;
+        boolean hasKeys = before.size() > 1 || after.size() > 1;
+        if (!hasKeys || before.isEmpty() || after.isEmpty() || changed.size() > KEYS_MAX) return List.of(file.file());
+        return changed.stream().filter(key -> !key.equals(file.file())).toList();
+    }
+
+    private static Map<String, String> digest(Coordinate file, Format format, @Nullable Bytes content) {
+        Map<String, String> digests = new TreeMap<>();
+        if (content == null) return digests;
+        ProfileKeys.read(file.file(), format, content, NodeLimits.parsing())
+                .ifPresent(keys -> keys.forEach((key, value) -> digests.put(key, Digests.sha256(Bytes.utf8(value)))));
+        digests.put(file.file(), Digests.sha256(content));
+        return digests;
+    }
+
+    private static boolean isIn(Entry entry, Map<String, String> digests) {
+        return entry.digest.equals(digests.getOrDefault(entry.key, ""));
+    }
+
+    /** Returns the values that are still current. A null content means that the file does not exist. */
+    public List<Entry> findCurrent(Format format, @Nullable Bytes current) {
+        Map<String, String> digests = digest(file, format, current);
+        return entries.stream().filter(each -> isIn(each, digests)).toList();
+    }
+
+    /**
+     * Returns a warning if the next content undoes an emergency release. Fails with {@code FAILED_PRECONDITION} unless that is allowed.
+     *
+     * @param allowed the keys that the caller has decided to undo; {@code *} for all
+     */
+    public Optional<String> checkUndo(
+            Format format, @Nullable Bytes current, Bytes next, List<String> allowed, CompatibilityLevel level) {
+        Map<String, String> wanted = digest(file, format, next);
+        List<Entry> undone = findCurrent(format, current).stream()
+                .filter(each -> !isIn(each, wanted))
+                .toList();
+        if (undone.isEmpty()) return Optional.empty();
+        List<Entry> refused = undone.stream()
+                .filter(each -> !allowed.contains("*") && !allowed.contains(each.key))
+                .toList();
+        if (!refused.isEmpty() && level.enables(CompatibilityLevel.Behavior.EMERGENCIES_STAY))
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "This would undo the emergency release of " + describe(refused)
+                            + " (expected: the same value in the source, or --undo-emergency "
+                            + (refused.size() == 1 ? refused.get(0).key : "'*'") + ")");
+        return Optional.of("undoes the emergency release of " + describe(undone));
+    }
+
+    private static String describe(List<Entry> entries) {
+        Entry last = entries.get(entries.size() - 1);
+        return entries.stream().limit(NAMED_MAX).map(Entry::key).collect(Collectors.joining(", "))
+                + (entries.size() > NAMED_MAX ? " and " + (entries.size() - NAMED_MAX) + " more" : "")
+                + " by " + last.author + ", \"" + last.reason + "\"";
+    }
+
+    /** Ends the protection of the values that the source has too. A null content means that it lacks the file. Blocks. */
+    public void settle(KeyspaceClient store, Format format, @Nullable Bytes source) {
+        List<Entry> open = new ArrayList<>(entries);
+        if (open.removeAll(findCurrent(format, source))) replace(store, open);
+    }
+
+    /** Ends the protection of all values, because the source has the current content. Blocks. */
+    public void settleAll(KeyspaceClient store) {
+        replace(store, List.of());
+    }
+
+    /** Does nothing if another emergency release came first. */
+    private void replace(KeyspaceClient store, List<Entry> open) {
+        Operation write = open.isEmpty()
+                ? Operation.Delete.of(key(file))
+                : Operation.Put.of(key(file), Records.write(new Stored(open)));
+        store.run(new Operation.Txn(List.of(Compare.modRevisionIs(key(file), revision)), List.of(write), List.of()));
+    }
+}

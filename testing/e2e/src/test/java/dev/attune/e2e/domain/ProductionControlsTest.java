@@ -1,0 +1,258 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.e2e.cluster.InProcessCli;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jgit.api.Git;
+import org.junit.jupiter.api.Test;
+
+/** Secrets stay in their environment, approvals cover what happens, and pipelines leave emergency releases alone. */
+final class ProductionControlsTest extends SharedNodeFixture {
+    @Test
+    void promotion_copiesKeysWithoutValues_unlessTheyAreNamed() throws Exception {
+        put("p1/shop/a.yaml", "size: 1\npassword: '{secret}hunter2'\nurl: 'db://u:{secret}hunter3'\n");
+        put("p1/shop/.env", "A=1\nTOKEN={secret}hunter4\n");
+        put("p1/shop/tls.key", "{secret}hunter5");
+
+        assertThat(ok(node.as("promoter", "publisher"), "promote p1/shop d1"))
+                .contains("you must set: password, url", "you must set: TOKEN");
+        for (String file : List.of("a.yaml", ".env", "tls.key"))
+            assertThat(ok("get d1/shop/" + file + " --reveal")).doesNotContain("hunter");
+        assertThat(ok("promote p1/shop d1")).contains("nothing to promote");
+        assertThat(ok("promote p1/shop/tls.key d1")).contains("--copy-secrets", "nothing to promote");
+        assertThat(ok("audit list --target p1/shop")).doesNotContain("secret.read");
+
+        ok("promote p1/shop/a.yaml d1 --key password");
+        ok("promote p1/shop/tls.key d1 --copy-secrets");
+        assertThat(ok("get d1/shop/a.yaml --reveal")).contains("hunter2").doesNotContain("hunter3");
+        assertThat(ok("get d1/shop/tls.key --reveal")).isEqualTo("hunter5");
+        assertThat(ok("audit list --target p1/shop")).contains("secret.read", "password (copied to d1)");
+    }
+
+    @Test
+    void secretOfTheSource_doesNotEmptyAValueOfTheTarget() {
+        put("p2/shop/a.properties", "password={secret}hunter2\n");
+        put("d2/shop/a.properties", "password=test\n");
+
+        assertThat(ok("promote p2/shop d2")).contains("skipped password");
+        assertThat(ok("get d2/shop/a.properties")).isEqualTo("password=test\n");
+    }
+
+    @Test
+    void export_bringsItsSecretsOnlyOnRequest_andKeepsThoseOfTheTarget() {
+        put("p3/shop/a.properties", "password={secret}hunter2\ntoken={secret}hunter3\n");
+        put("d3/shop/a.properties", "password={secret}own\n");
+        ok("environment export p3 p3.zip");
+
+        assertThat(node.cli().run("", "apply", "d3", "p3.zip").text()).contains("you must set: token");
+        assertThat(ok("get d3/shop/a.properties --reveal")).isEqualTo("password=own\ntoken=\n");
+        ok("apply d3 p3.zip --check");
+
+        ok("apply d3 p3.zip --copy-secrets");
+        assertThat(ok("get d3/shop/a.properties --reveal")).contains("hunter2", "hunter3");
+        assertThat(ok("audit list --target p3/shop")).contains("password, token (copied to d3)");
+    }
+
+    @Test
+    void commands_maskSecretsForAnAdministrator_andRevealIsAudited() {
+        put("p4/shop/a.properties", "password={secret}hunter2\nurl=db://${password}\n");
+
+        for (String line : List.of(
+                "application effective p4/shop",
+                "application effective p4/shop -o json",
+                "get p4/shop/a.properties -o json"))
+            assertThat(ok(line)).contains("password").doesNotContain("hunter2");
+        assertThat(ok("audit list --target p4/shop")).doesNotContain("secret.read");
+        assertThat(ok("application effective p4/shop --reveal")).contains("hunter2");
+        assertThat(ok("audit list --target p4/shop")).contains("secret.read");
+    }
+
+    @Test
+    void watch_masksSecrets() {
+        put("p5/shop/a.properties", "password={secret}hunter\n");
+        CompletableFuture<String> watched = CompletableFuture.supplyAsync(() -> ok("watch p5/shop --count 1"));
+        AtomicInteger round = new AtomicInteger();
+        Centre.until("the watch has seen a change", () -> {
+            ok("set p5/shop/a.properties password hunter" + round.incrementAndGet());
+            return watched.isDone();
+        });
+
+        assertThat(watched.join()).contains("password: ••••••").doesNotContain("hunter");
+    }
+
+    @Test
+    void overlay_keepsTheSecretMarksOfTheDefaultFile() {
+        put("p6/shop/a.properties", "size=1\npassword={secret}hunter2\n");
+        put("p6/shop/east/a.properties", "size=2\npassword=eastern\n");
+        put("p6/shop/west/a.properties", "size=3\n");
+        ok("set p6/shop/west/a.properties password western");
+
+        for (String overlay : List.of("east", "west")) {
+            assertThat(ok("get p6/shop/" + overlay + "/a.properties")).contains("password={sealed:");
+            assertThat(ok("get p6/shop/" + overlay + "/a.properties password --reveal"))
+                    .isEqualTo(overlay + "ern\n");
+        }
+    }
+
+    @Test
+    void namedSecret_worksInADotenvFile() throws Exception {
+        write("dotenv/.env", "API_TOKEN={secret}\nMODE=fast\nLAST={secret}\n");
+        assertThat(ok("apply p7/shop dotenv")).contains("the secret API_TOKEN is empty");
+        put("p7/shop/.env", "API_TOKEN={secret}one\nMODE=fast\nLAST={secret}two\n");
+
+        ok("apply p7/shop dotenv --check");
+    }
+
+    @Test
+    void rotatedSecret_namesTheFilesThatStillReferToIt() {
+        put("p8/infra/db.properties", "password={secret}one\n");
+        ok("file settings p8/infra/db.properties --public true");
+        put("p8/shop/a.properties", "password=${infra/db.properties#password}\n");
+
+        assertThat(ok("set p8/infra/db.properties password two"))
+                .contains("release them again: p8/shop/default/a.properties");
+    }
+
+    @Test
+    void approval_coversTheDefaultStrategy_andOnlyNamedApplicationsNeedIt() throws Exception {
+        put("p9/pay/a.properties", "size=1\n");
+        ok("settings env p9 --app-approvals pay=1");
+        put("p9/docs/a.properties", "size=1\n");
+        assertThat(exits(1, "set p9/pay/a.properties size 2"))
+                .contains("attune set p9/pay/a.properties size -f - --submit");
+        node.ok("2", "set", "p9/pay/a.properties", "size", "-f", "-", "--submit");
+        String id = changes("p9", "REVIEW").get(0);
+        ok(node.as("reviewer9", "publisher"), "change approve p9 " + id);
+
+        assertThat(exits(1, "change release p9 " + id + " --strategy immediate"))
+                .contains("approved with another rollout");
+        ok("change release p9 " + id);
+        assertThat(ok("get p9/pay/a.properties")).isEqualTo("size=2\n");
+    }
+
+    @Test
+    void strategyOfApply_isPartOfItsRequest() throws Exception {
+        ok("settings env p10 --approvals 1");
+        write("strategy/a.properties", "size=1\n");
+        ok("apply p10/shop strategy --strategy atomic");
+        String id = changes("p10", "REVIEW").get(0);
+        assertThat(ok("change show p10 " + id)).contains("requested rollout", "atomic");
+        ok(node.as("reviewer10", "publisher"), "change approve p10 " + id);
+
+        assertThat(ok("apply p10/shop strategy --strategy atomic --wait")).contains("Released as change " + id);
+    }
+
+    @Test
+    void promotion_withdrawsAnObsoleteRequest_andReleasesAnApprovedOne() throws Exception {
+        InProcessCli reviewer = node.as("reviewer11", "publisher");
+        for (String environment : List.of("s11", "p11")) put(environment + "/shop/a.properties", "size=1\n");
+        ok("settings env p11 --approvals 1");
+        ok("set s11/shop/a.properties size 2");
+        ok("promote s11/shop p11");
+        String reverted = changes("p11", "REVIEW").get(0);
+        ok(reviewer, "change approve p11 " + reverted);
+        ok("set s11/shop/a.properties size 1");
+
+        assertThat(ok("promote s11/shop p11")).contains("nothing to promote", "Withdrew change " + reverted);
+        exits(1, "change release p11 " + reverted);
+
+        ok("set s11/shop/a.properties size 3");
+        ok("promote s11/shop p11");
+        ok(reviewer, "change approve p11 " + changes("p11", "REVIEW").get(0));
+        assertThat(ok("promote s11/shop p11")).contains("released as change");
+        assertThat(ok("get p11/shop/a.properties")).isEqualTo("size=3\n");
+    }
+
+    @Test
+    void requestOfAPipeline_carriesTheCommitAndItsAuthor() throws Exception {
+        write("checkout/config/a.properties", "size=1\n");
+        String commit;
+        try (Git git =
+                Git.init().setDirectory(directory.resolve("checkout").toFile()).call()) {
+            git.add().addFilepattern(".").call();
+            commit = git.commit()
+                    .setSign(false)
+                    .setAuthor("Ada", "ada@example.org")
+                    .setMessage("Add the pool")
+                    .call()
+                    .getName();
+        }
+        ok("settings env p12 --approvals 1");
+        ok("apply s12/shop checkout/config");
+        ok("promote s12/shop p12");
+
+        assertThat(ok("change show p12 " + changes("p12", "REVIEW").get(0)))
+                .contains("Add the pool (promoted from s12", "Ada, commit " + commit);
+    }
+
+    @Test
+    void conflictingRequest_isMarked_andItsAuthorClosesIt() throws Exception {
+        put("p13/shop/a.properties", "size=1\n");
+        String id = ok("set p13/shop/a.properties size 2 --submit").split(" ", -1)[1];
+        ok("set p13/shop/a.properties size 3");
+
+        assertThat(ok("change list p13")).contains("(conflict)");
+        assertThat(ok("change close p13 " + id)).contains("REJECTED");
+    }
+
+    @Test
+    void emergencyRelease_stopsApply_untilTheSourceHasTheSameValue() throws Exception {
+        write("git14/a.properties", "checkout=on\nsize=1\n");
+        ok("apply p14/shop git14");
+        ok("set p14/shop/a.properties checkout off --emergency -m outage");
+        assertThat(ok("history p14/shop/a.properties")).contains("emergency");
+        write("git14/a.properties", "checkout=on\nsize=2\n");
+
+        assertThat(node.refused("", "apply", "p14/shop", "git14"))
+                .contains("emergency release of checkout", "outage", "--undo-emergency checkout");
+        exits(10, "apply p14/shop git14 --check");
+
+        write("git14/a.properties", "checkout=off\nsize=1\n");
+        assertThat(ok("apply p14/shop git14")).contains("No changes");
+        write("git14/a.properties", "checkout=on\nsize=1\n");
+        ok("apply p14/shop git14");
+        assertThat(ok("get p14/shop/a.properties checkout")).isEqualTo("on\n");
+    }
+
+    @Test
+    void emergencyRelease_stopsAPromotion_untilSomebodyDecides() {
+        for (String environment : List.of("s15", "p15"))
+            put(environment + "/shop/a.properties", "checkout=on\nsize=1\n");
+        ok("settings env p15 --approvals 1");
+        ok("set p15/shop/a.properties checkout off --emergency -m outage");
+        ok("set s15/shop/a.properties size 2");
+
+        assertThat(exits(1, "promote s15 p15")).contains("--undo-emergency checkout");
+        ok("promote s15/shop/a.properties p15 --key size --dry-run");
+        ok("promote s15 p15 --undo-emergency checkout");
+
+        assertThat(ok("change show p15 " + changes("p15", "REVIEW").get(0)))
+                .contains("undoes the emergency release of checkout");
+    }
+
+    @Test
+    void level2_warnsInsteadOfRefusing() throws Exception {
+        try (OneNode old = OneNode.start(directory, "old", "k1 " + Centre.key(1))) {
+            InProcessCli cli = old.cli();
+            ok(cli, "cluster level 2");
+            for (int size = 1; size <= 3; size++)
+                old.ok("size=" + size + "\npassword={secret}hunter2\n", "put", "p/shop/a.properties");
+            assertThat(ok(cli, "promote p/shop d")).contains("warning: copies secrets of p: password");
+            ok(cli, "settings env p --approvals 1");
+            assertThat(cli.run("", "rollback", "p/shop/a.properties", "1").text())
+                    .contains("rolled back", "From compatibility level 3");
+
+            String id = ok(cli, "set p/shop/a.properties size 4 --submit").split(" ", -1)[1];
+            ok(old.as("reviewer", "publisher"), "change approve p " + id);
+            assertThat(cli.run("", "change", "release", "p", id, "--strategy", "immediate", "--wait")
+                            .text())
+                    .contains("started", "does not cover this strategy");
+
+            ok(cli, "set p/shop/a.properties size 5 --emergency -m outage");
+            assertThat(ok(cli, "promote d/shop p")).contains("warning: undoes the emergency release of size");
+        }
+    }
+}

@@ -90,7 +90,7 @@ public final class LeaderSearch {
             conclude(self.id()
                     + " was removed from the cluster. To use this machine again, join"
                     + " with a new name and an empty directory: attune server --id NAME --data-dir DIR --join "
-                    + api(leader) + " --token-file FILE");
+                    + api(leader) + " --token-file FILE. In Kubernetes, delete the pod and its data claim instead.");
         } else if (!standing.peerAddress().equals(self.peerAddress())) {
             conclude("the other members expect " + self.id() + " at " + standing.peerAddress() + "; telling " + leader
                     + " that its address is " + self.peerAddress());

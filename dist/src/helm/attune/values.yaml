@@ -2,6 +2,8 @@
 image:
   repository: attune
   tag: latest
+  # Such as sha256:…; takes precedence over the tag.
+  digest: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -19,7 +21,8 @@ restore: false
 # A Secret with the first administrator token in `token`, and the encryption keys in `secret-keys`. Default: generated once.
 existingSecret: ""
 
-# The certificate for clients and for other nodes. Default: a CA and a certificate for ten years, generated once.
+# The certificate for clients and for other nodes. Default: a CA and a certificate for ten years, generated once. That CA
+# is published in the ConfigMap NAME-ca.
 tls:
   # A cert-manager issuer that provides ca.crt and accepts internal names, such as {kind: ClusterIssuer, name: internal-ca}.
   issuerRef: {}
@@ -27,6 +30,26 @@ tls:
   existingSecret: ""
   # Further DNS names of the certificate.
   extraNames: []
+
+# Lets trust rules use the issuer `kubernetes`. The nodes get a service account token, to fetch the API server's public keys.
+workloadIdentity: false
+serviceAccount:
+  # An existing account for the nodes. Default: the namespace's, unless `create` or `workloadIdentity` is set.
+  name: ""
+  create: false
+  annotations: {}
+
+# The Service NAME. Add its external names to tls.extraNames before the installation.
+service:
+  type: ClusterIP
+  annotations: {}
+  loadBalancerSourceRanges: []
+
+networkPolicy:
+  # Opens the peer port only to the nodes.
+  enabled: false
+  # The `from` entries that may use the other ports: applications, the ingress controller and Prometheus. Default: everybody.
+  clients: []
 
 # Serves clients without TLS, for a service mesh or a trusted network. Tokens stay required, and nodes use TLS between them.
 plainHttp: false
@@ -65,6 +88,12 @@ backups:
   minutes: 60
   keep: 48
 
+# Backups that leave the cluster. A CronJob is created if `upload` is set.
+offsiteBackups:
+  schedule: "17 * * * *"
+  # A container that copies the one file in /backup to your storage. It can write to /tmp, and mount extraVolumes.
+  upload: {}
+
 # The heap is half of the memory limit.
 resources:
   requests: {cpu: 250m, memory: 1Gi}
@@ -74,7 +103,21 @@ resources:
 antiAffinity: preferred
 nodeSelector: {}
 tolerations: []
+# The label selector is added. One node in each zone: [{topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]
+topologySpreadConstraints: []
+priorityClassName: ""
+# How long a terminating pod keeps serving, until proxies and load balancers have stopped sending requests to it.
+shutdownDelaySeconds: 15
+
+# Added to all objects and pods.
+commonLabels: {}
+podLabels: {}
 podAnnotations: {}
+
+# Each replaces its default, which meets the level `restricted` as user and group 742. The pods need an fsGroup. OpenShift assigns
+# that and the user: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+podSecurityContext: {}
+containerSecurityContext: {}
 
 # Further options of attune server without their dashes, such as oidc-issuer: https://login.example.com
 options: {}

@@ -3,8 +3,11 @@ install -m 600 /secrets/token/token /tmp/
 attune cluster members > /tmp/members
 for member; do
   grep -q "^$member " /tmp/members || continue
+  leaving="$leaving $member"
+  # Removing the leader would leave the cluster without one until the next election.
+  ! grep -q "^$member  *voter  *leader " /tmp/members || attune cluster transfer "$FIRST_VOTER"
   attune cluster drain "$member" || true
-  # The clients have left. The mark would outlive the member, and apply to a later pod with the same name.
-  attune cluster drain "$member" --undo
-  attune cluster remove "$member"
 done
+# A drained pod leaves its Service after three failed readiness probes, which are 5 seconds apart.
+sleep 25
+for member in $leaving; do attune cluster remove "$member"; done

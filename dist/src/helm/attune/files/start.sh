@@ -1,4 +1,4 @@
-# Each start makes the volumes readable by a group, and a node takes only secrets that nobody else can read.
+# Earlier images refuse secret files that a group can read, as all files of a pod's volumes are.
 install -m 600 /secrets/token/token /tmp/
 [ ! -e /secrets/token/secret-keys ] || install -m 600 /secrets/token/secret-keys /data/
 [ ! -e /data/secret-keys ] || chmod 600 /data/secret-keys

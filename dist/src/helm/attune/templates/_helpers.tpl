@@ -1,3 +1,5 @@
+{{/* helm upgrade --reuse-values omits the defaults of values that the installed chart lacked, so those may be absent. */}}
+
 {{- define "attune.name" -}}
 {{ contains "attune" .Release.Name | ternary .Release.Name (print .Release.Name "-attune") | trunc 40 | trimSuffix "-" }}
 {{- end }}
@@ -12,6 +14,33 @@
 
 {{- define "attune.scheme" -}}
 {{ .Values.plainHttp | ternary "http" "https" }}
+{{- end }}
+
+{{/* Takes the root context and any maps of labels, of which earlier ones take precedence. */}}
+{{- define "attune.labels" -}}
+{{- $root := first . }}
+{{- $labels := dict "app.kubernetes.io/name" "attune" "app.kubernetes.io/instance" $root.Release.Name }}
+{{- range append (rest .) $root.Values.commonLabels }}{{ $labels = merge $labels (default dict .) }}{{ end }}
+{{- toJson $labels }}
+{{- end }}
+
+{{/* Empty for the namespace's default account. */}}
+{{- define "attune.serviceAccount" -}}
+{{- $account := .Values.serviceAccount | default dict }}
+{{- if $account.name }}{{ $account.name }}{{ else if or $account.create .Values.workloadIdentity }}{{ include "attune.name" . }}{{ end }}
+{{- end }}
+
+{{/* The members that this upgrade removes, the last pod first. */}}
+{{- define "attune.leavingMembers" -}}
+{{- $name := include "attune.name" . }}
+{{- $leaving := list }}
+{{- range $set, $size := dict $name .Values.voters (print $name "-replica") .Values.readReplicas }}
+{{- $live := lookup "apps/v1" "StatefulSet" $.Release.Namespace $set }}
+{{- range untilStep (int $size) (dig "spec" "replicas" 0 $live | int) 1 }}
+{{- $leaving = prepend $leaving (printf "%s-%d" $set .) }}
+{{- end }}
+{{- end }}
+{{- toJson $leaving }}
 {{- end }}
 
 {{/* The first members as --peers lists them. Empty once the cluster has run, so that lost volumes never start a second one. */}}
@@ -37,13 +66,18 @@
 {{- end }}
 
 {{- define "attune.podSettings" -}}
-automountServiceAccountToken: false
 securityContext:
+{{- with .Values.podSecurityContext }} {{ toJson . }}
+{{- else }}
   runAsNonRoot: true
   runAsUser: 742
   runAsGroup: 742
   fsGroup: 742
   seccompProfile: {type: RuntimeDefault}
+{{- end }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}
@@ -68,7 +102,7 @@ volumes:
 {{/* Takes the root context and the name of a script in files/. */}}
 {{- define "attune.container" -}}
 {{- $root := index . 0 -}}
-image: "{{ $root.Values.image.repository }}:{{ $root.Values.image.tag }}"
+image: "{{ $root.Values.image.repository }}{{ with $root.Values.image.digest }}@{{ . }}{{ else }}:{{ $root.Values.image.tag }}{{ end }}"
 imagePullPolicy: {{ $root.Values.image.pullPolicy }}
 command:
   - sh
@@ -77,10 +111,12 @@ command:
     {{- $root.Files.Get (print "files/" (index . 1)) | trim | nindent 4 }}
 resources:
   {{- toYaml $root.Values.resources | nindent 2 }}
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities: {drop: [ALL]}
+securityContext: {{ include "attune.containerSecurityContext" $root }}
+{{- end }}
+
+{{- define "attune.containerSecurityContext" -}}
+{{- $restricted := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
+{{- .Values.containerSecurityContext | default $restricted | toJson }}
 {{- end }}
 
 {{- define "attune.secretMounts" -}}

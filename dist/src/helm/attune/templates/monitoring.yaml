@@ -5,7 +5,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ $name }}
-  labels: {{ toJson .Values.metrics.labels }}
+  labels: {{ include "attune.labels" (list . .Values.metrics.labels) }}
 spec:
   selector:
     matchExpressions:
@@ -32,7 +32,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ $name }}
-  labels: {{ toJson $.Values.metrics.labels }}
+  labels: {{ include "attune.labels" (list $ $.Values.metrics.labels) }}
 spec:
   {{- nindent 2 . }}
 {{- end }}

@@ -7,14 +7,25 @@
 {{- $size := $votes | ternary $.Values.voters $.Values.readReplicas | int }}
 {{- $founders := $votes | ternary (include "attune.founders" $) "" }}
 {{- $backups := and $votes $.Values.backups.enabled }}
+{{- $identity := dict "app" $name "app.kubernetes.io/component" $role }}
+{{- $labels := include "attune.labels" (list $ $identity) }}
+{{- $service := and $votes $.Values.service | default dict }}
+{{- $delay := hasKey $.Values "shutdownDelaySeconds" | ternary $.Values.shutdownDelaySeconds 15 | int }}
 {{- if $size }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}
-  labels: {app: {{ $name }}}
+  labels: {{ $labels }}
+  {{- with $service.annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
+  type: {{ $service.type | default "ClusterIP" }}
+  {{- with $service.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{ toJson . }}
+  {{- end }}
   selector: {app: {{ $name }}}
   ports:
     {{- include "attune.clientPorts" (list $ "port") | nindent 4 }}
@@ -24,7 +35,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-nodes
-  labels: {app: {{ $name }}}
+  labels: {{ $labels }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -37,6 +48,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ $name }}
+  labels: {{ $labels }}
 spec:
   maxUnavailable: 1
   selector:
@@ -46,7 +58,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
-  labels: {app: {{ $name }}}
+  labels: {{ $labels }}
   {{- if not $founders }}
   annotations: {attune.dev/existing-cluster: "true"}
   {{- end }}
@@ -59,13 +71,23 @@ spec:
     matchLabels: {app: {{ $name }}}
   template:
     metadata:
-      labels: {app: {{ $name }}}
+      labels: {{ include "attune.labels" (list $ $identity $.Values.podLabels) }}
       {{- with $.Values.podAnnotations }}
       annotations: {{ toJson . }}
       {{- end }}
     spec:
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: {{ add $delay 50 }}
+      {{- with include "attune.serviceAccount" $ }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
+      automountServiceAccountToken: {{ $.Values.workloadIdentity | default false }}
       {{- include "attune.podSettings" $ | nindent 6 }}
+      {{- with $.Values.topologySpreadConstraints }}
+      topologySpreadConstraints:
+        {{- range . }}
+        - {{ merge (deepCopy .) (dict "labelSelector" (dict "matchLabels" (dict "app" $name))) | toJson }}
+        {{- end }}
+      {{- end }}
       affinity:
         podAntiAffinity:
           {{- if eq $.Values.antiAffinity "required" }}
@@ -127,6 +149,9 @@ spec:
             - {name: ATTUNE_SERVER_PEER_TLS_CERTIFICATE, value: /secrets/tls/tls.crt}
             - {name: ATTUNE_SERVER_PEER_TLS_KEY, value: /secrets/tls/tls.key}
             - {name: ATTUNE_SERVER_PEER_TLS_AUTHORITY, value: /secrets/tls/ca.crt}
+            {{- if $.Values.workloadIdentity }}
+            - {name: ATTUNE_SERVER_KUBERNETES_API, value: "https://kubernetes.default.svc"}
+            {{- end }}
             {{- with $.Values.trustedProxies }}
             - {name: ATTUNE_SERVER_TRUSTED_PROXIES, value: {{ join "," . | quote }}}
             {{- end }}
@@ -151,6 +176,9 @@ spec:
             {{- range $.Values.extraEnv }}
             - {{ toJson . }}
             {{- end }}
+          lifecycle:
+            # A terminating pod gets requests until every proxy has noticed.
+            preStop: {exec: {command: [sleep, "{{ $delay }}"]}}
           startupProbe:
             httpGet: {path: /healthz, port: api, scheme: {{ upper $scheme }}}
             periodSeconds: 2

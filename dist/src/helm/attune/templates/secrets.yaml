@@ -10,6 +10,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "attune.tokenSecret" . }}
+  labels: {{ include "attune.labels" (list .) }}
   annotations: {helm.sh/resource-policy: keep}
 immutable: true
 data:
@@ -28,6 +29,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ $name }}
+  labels: {{ include "attune.labels" (list .) }}
 spec:
   secretName: {{ include "attune.tlsSecret" . }}
   issuerRef: {{ toJson .Values.tls.issuerRef }}
@@ -36,23 +38,31 @@ spec:
   dnsNames: {{ include "attune.certificateNames" . }}
   usages: [digital signature, server auth, client auth]
 {{- else if not .Values.tls.existingSecret }}
-{{- $live := lookup "v1" "Secret" .Release.Namespace (include "attune.tlsSecret" .) }}
+{{- $data := (lookup "v1" "Secret" .Release.Namespace (include "attune.tlsSecret" .)).data }}
+{{- if not $data }}
+{{- $ca := genCAWithKey (print $name " CA") 3650 (genPrivateKey "ecdsa") }}
+{{- $certificate := genSignedCertWithKey $name nil (include "attune.certificateNames" . | fromJsonArray) 3650 $ca (genPrivateKey "ecdsa") }}
+{{- $data = dict "ca.crt" (b64enc $ca.Cert) "tls.crt" (b64enc $certificate.Cert) "tls.key" (b64enc $certificate.Key) }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "attune.tlsSecret" . }}
+  labels: {{ include "attune.labels" (list .) }}
   annotations: {helm.sh/resource-policy: keep}
 type: kubernetes.io/tls
 immutable: true
 data:
-  {{- if $live }}
-  {{- toYaml $live.data | nindent 2 }}
-  {{- else }}
-  {{- $ca := genCAWithKey (print $name " CA") 3650 (genPrivateKey "ecdsa") }}
-  {{- $certificate := genSignedCertWithKey $name nil (include "attune.certificateNames" . | fromJsonArray) 3650 $ca (genPrivateKey "ecdsa") }}
-  ca.crt: {{ b64enc $ca.Cert }}
-  tls.crt: {{ b64enc $certificate.Cert }}
-  tls.key: {{ b64enc $certificate.Key }}
-  {{- end }}
+  {{- toYaml $data | nindent 2 }}
+---
+# For clients, who must not read the private key.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-ca
+  labels: {{ include "attune.labels" (list .) }}
+immutable: true
+data:
+  ca.crt: {{ get $data "ca.crt" | b64dec | quote }}
 {{- end }}

@@ -10,11 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Renders the Helm chart. {@code PackagesIT} runs its pods. */
+/** Renders the Helm chart. {@code dist/check/chart} runs it on Kubernetes. */
 @Needs("helm version")
 final class KubernetesTest {
     private static final String CHART = "../../dist/src/helm/attune";
@@ -41,14 +42,14 @@ final class KubernetesTest {
 
     @Test
     void everyVariable_isThatOfAnOption() throws Exception {
-        String rendered = render("voters=1")
+        String rendered = render("voters=1,workloadIdentity=true")
                 + render("plainHttp=true,trustedProxies={10.0.0.0/8},compatibilityApis.nacos.port=8848,readReplicas=1");
         List<String> named = Pattern.compile("ATTUNE_SERVER_[A-Z_]+")
                 .matcher(rendered)
                 .results()
                 .map(each -> each.group())
                 .toList();
-        List<String> known = Stream.of(new ServerSettings(), new BackupSettings())
+        List<String> known = Stream.of(new ServerSettings(), new BackupSettings(), new KubernetesSettings())
                 .flatMap(settings -> new CommandLine(settings).getCommandSpec().options().stream())
                 .map(each -> EnvironmentOptions.variable(each.longestName()))
                 .toList();
@@ -68,5 +69,41 @@ final class KubernetesTest {
     @Test
     void misspeltValue_isRefused() {
         assertThatThrownBy(() -> render("replicas=5")).hasMessageContaining("replicas");
+        assertThatThrownBy(() -> render("image.sha=abc")).hasMessageContaining("sha");
+    }
+
+    @Test
+    void companyValues_reachTheObjects_andLeaveTheSelectors() throws Exception {
+        String digest = "sha256:" + "0".repeat(64);
+
+        String rendered = render(String.join(
+                ",",
+                "image.digest=" + digest,
+                "podSecurityContext.runAsNonRoot=true",
+                "commonLabels.team=platform",
+                "priorityClassName=critical,service.type=LoadBalancer,serviceAccount.name=own",
+                "topologySpreadConstraints[0].topologyKey=zone",
+                "networkPolicy.enabled=true,offsiteBackups.upload.image=rclone"));
+
+        assertThat(rendered)
+                .contains("attune@" + digest, "\"team\":\"platform\"", "priorityClassName: \"critical\"")
+                .contains("type: LoadBalancer", "serviceAccountName: \"own\"", "kind: NetworkPolicy", "kind: CronJob")
+                .contains("{\"labelSelector\":{\"matchLabels\":{\"app\":\"attune\"}},\"topologyKey\":\"zone\"}")
+                .doesNotContain("runAsUser", "kind: ServiceAccount");
+        assertThat(render("podLabels.app=other")).doesNotContain("\"app\":\"other\"", "app: other");
+    }
+
+    /** As after {@code helm upgrade --reuse-values} from a chart that lacked them. */
+    @Test
+    void absentValues_haveTheirDefaults() throws Exception {
+        String secrets = "existingSecret=token,tls.existingSecret=tls";
+        String absent = Stream.of(
+                        "image.digest workloadIdentity serviceAccount service networkPolicy offsiteBackups commonLabels",
+                        "podLabels topologySpreadConstraints shutdownDelaySeconds podSecurityContext containerSecurityContext")
+                .flatMap(names -> Stream.of(names.split(" ")))
+                .map(name -> "," + name + "=null")
+                .collect(Collectors.joining());
+
+        assertThat(render(secrets + absent)).isEqualTo(render(secrets));
     }
 }

@@ -1,0 +1,9 @@
+{{- $account := .Values.serviceAccount | default dict }}
+{{- if or $account.create (and .Values.workloadIdentity (not $account.name)) }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ include "attune.serviceAccount" . | quote }}
+  labels: {{ include "attune.labels" (list .) }}
+  annotations: {{ $account.annotations | default dict | toJson }}
+{{- end }}

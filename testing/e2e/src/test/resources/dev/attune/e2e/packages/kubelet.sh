@@ -1,6 +1,6 @@
-# Stands in for the kubelet, with the image that container.sh has built. Each pod gets a network and mounts of its own, and the
-# command, variables, user, secrets and probes of its specification. /tmp/SET.json holds the StatefulSet or job of the pods SET-N,
-# and /tmp/secrets has a folder for each Secret.
+# Stands in for the kubelet in the full run, which has no Kubernetes. Uses the image that container.sh has built.
+# Each pod gets a network and mounts of its own, and the command, variables, user, secrets and probes of its specification.
+# /tmp/SET.json holds the StatefulSet of the pods SET-N, and /tmp/secrets has a folder for each Secret.
 declare -A process address
 last_address=10
 
@@ -23,15 +23,15 @@ prepare_volume() {
   find "$folder" -type d -exec chmod g+s {} +
 }
 
-# Replaces this shell by a container of the pod $1. $2 is the container's path in the specification. Further arguments replace its command.
+# Replaces this shell by a container of the pod $1. $2 is the container's path in the specification.
 enter() {
-  local pod=$1 container=$2 mounts='' volume path command=("${@:3}") variables
+  local pod=$1 container=$2 mounts='' volume path command variables
   # The pod's /tmp covers the folders of the other volumes, so it is mounted last.
   while read -r volume path; do
     mounts+="mkdir -p $path; mount --bind /tmp/$pod/$volume $path; "
   done < <(pod_says "$pod" "$container"'.volumeMounts | sort_by(.mountPath == "/tmp")[] | .name + " " + .mountPath')
   [ "$(pod_says "$pod" "$container.securityContext.readOnlyRootFilesystem")" != true ] || mounts+='mount -o remount,bind,ro /; '
-  [ $# -gt 2 ] || eval "command=($(pod_says "$pod" "$container | .command + .args | @sh"))"
+  eval "command=($(pod_says "$pod" "$container | .command + .args | @sh"))"
   eval "variables=($(pod_says "$pod" "$container"' |
     reduce .env[] as $each ({}; . as $before
       | .[$each.name] = ($each.value // {"metadata.name": "'"$pod"'"}[$each.valueFrom.fieldRef.fieldPath // ""] // ""
@@ -41,8 +41,6 @@ enter() {
     setpriv --reuid "$(pod_says "$pod" .securityContext.runAsUser)" --regid "$(pod_says "$pod" .securityContext.runAsGroup)" \
     --clear-groups --no-new-privs env "${variables[@]}" "${command[@]}"
 }
-
-kubectl_exec() { (enter "$1" '.containers[0]' "${@:2}"); }
 
 # Each start brings a new address, and the pod's name leads to it from then on.
 start() {
@@ -55,10 +53,7 @@ start() {
   echo "${address[$pod]} $(host_name "$pod")" >> /etc/hosts
   rm -rf "/tmp/$pod/tmp"
   for volume in $(pod_says "$pod" '.containers[0].volumeMounts[].name'); do prepare_volume "$pod" "$volume"; done
-  {
-    [ "$(pod_says "$pod" .initContainers)" = null ] || (enter "$pod" '.initContainers[0]')
-    enter "$pod" '.containers[0]'
-  } >> "/tmp/$pod.log" 2>&1 &
+  enter "$pod" '.containers[0]' >> "/tmp/$pod.log" 2>&1 &
   process[$pod]=$!
 }
 
@@ -75,37 +70,14 @@ delete() {
   remove_host "$(host_name "$1")"
 }
 
-# Lets the Service of the voters lead to this pod.
-route_service_to() {
-  remove_host attune
-  echo "${address[$1]} attune" >> /etc/hosts
-}
-
-# Restarts a container whose request to join has timed out. Any other exit is a failure.
-keep_running() {
-  ! kill -0 "${process[$1]}" 2> /dev/null || return 0
-  tail -n 2 "/tmp/$1.log" | grep -E '^attune server: --join: (no node answers|the answer of)' || return 1
-  enter "$1" '.containers[0]' >> "/tmp/$1.log" 2>&1 &
-  process[$1]=$!
-}
-
 passes() {
   local url deadline=$((SECONDS + 240))
   url=$(pod_says "$1" ".containers[0] | .$2.httpGet as \$get | .ports[] | select(.name == \$get.port)
     | \"\(\$get.scheme)://${address[$1]}:\(.containerPort)\(\$get.path)\"")
   until curl -fsk --max-time 5 "$url" > /dev/null; do
-    keep_running "$1" && [ $SECONDS -lt $deadline ] || { echo "$1 fails its $2" && exit 1; }
+    kill -0 "${process[$1]}" && [ $SECONDS -lt $deadline ] || { echo "$1 fails its $2" && exit 1; }
     sleep 0.5
   done
-}
-
-becomes_voter() {
-  local deadline=$((SECONDS + 240))
-  until grep -q "^$1 is a voter" "/tmp/$1.log"; do
-    keep_running "$1" && [ $SECONDS -lt $deadline ] || { echo "$1 does not vote" && exit 1; }
-    sleep 0.5
-  done
-  kubectl_exec "$1" attune cluster members | grep "^$1 *voter"
 }
 
 trap '[ $? = 0 ] || tail -n 30 /tmp/attune-*.log' EXIT

@@ -13,6 +13,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: attune
+  labels: {"app":"attune","app.kubernetes.io/component":"voter","app.kubernetes.io/instance":"attune","app.kubernetes.io/name":"attune"}
 spec:
   maxUnavailable: 1
   selector:
@@ -22,8 +23,9 @@ apiVersion: v1
 kind: Service
 metadata:
   name: attune
-  labels: {app: attune}
+  labels: {"app":"attune","app.kubernetes.io/component":"voter","app.kubernetes.io/instance":"attune","app.kubernetes.io/name":"attune"}
 spec:
+  type: ClusterIP
   selector: {app: attune}
   ports:
     - {name: api, port: 7420}
@@ -33,7 +35,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: attune-nodes
-  labels: {app: attune}
+  labels: {"app":"attune","app.kubernetes.io/component":"voter","app.kubernetes.io/instance":"attune","app.kubernetes.io/name":"attune"}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -46,7 +48,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: attune
-  labels: {app: attune}
+  labels: {"app":"attune","app.kubernetes.io/component":"voter","app.kubernetes.io/instance":"attune","app.kubernetes.io/name":"attune"}
 spec:
   serviceName: attune-nodes
   replicas: 3
@@ -56,9 +58,9 @@ spec:
     matchLabels: {app: attune}
   template:
     metadata:
-      labels: {app: attune}
+      labels: {"app":"attune","app.kubernetes.io/component":"voter","app.kubernetes.io/instance":"attune","app.kubernetes.io/name":"attune"}
     spec:
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: 65
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -86,7 +88,7 @@ spec:
             - sh
             - -ec
             - |
-              # Each start makes the volumes readable by a group, and a node takes only secrets that nobody else can read.
+              # Earlier images refuse secret files that a group can read, as all files of a pod's volumes are.
               install -m 600 /secrets/token/token /tmp/
               [ ! -e /secrets/token/secret-keys ] || install -m 600 /secrets/token/secret-keys /data/
               [ ! -e /data/secret-keys ] || chmod 600 /data/secret-keys
@@ -108,10 +110,7 @@ spec:
             requests:
               cpu: 250m
               memory: 1Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}
           ports:
             - {name: api, containerPort: 7420}
             - {name: peers, containerPort: 7421}
@@ -140,6 +139,9 @@ spec:
             - {name: ATTUNE_ENDPOINTS, value: "https://localhost:7420"}
             - {name: ATTUNE_CA_FILE, value: /secrets/tls/ca.crt}
             - {name: ATTUNE_TOKEN_FILE, value: /tmp/token}
+          lifecycle:
+            # A terminating pod gets requests until every proxy has noticed.
+            preStop: {exec: {command: [sleep, "15"]}}
           startupProbe:
             httpGet: {path: /healthz, port: api, scheme: HTTPS}
             periodSeconds: 2

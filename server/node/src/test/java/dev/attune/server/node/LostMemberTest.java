@@ -78,7 +78,9 @@ final class LostMemberTest {
         await().atMost(PATIENCE).until(() -> nodes.get(LOST)
                 .core()
                 .notReady()
-                .filter(why -> why.contains("n2 was removed from the cluster") && why.contains("--join") && why.contains("data claim"))
+                .filter(why -> why.contains("n2 was removed from the cluster")
+                        && why.contains("--join")
+                        && why.contains("data claim"))
                 .isPresent());
     }
 

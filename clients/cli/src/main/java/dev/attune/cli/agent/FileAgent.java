@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +37,12 @@ public final class FileAgent implements ConfigParticipant {
     private final ManagedDirectory directory;
     private final ReleaseChecker checker;
     private final FileActivator activator;
+    private final ServiceReloader reloader;
     private final Consumer<String> log;
     private final ChangeOutcome outcome = new ChangeOutcome();
     // Includes the names of earlier snapshots while their removal is not in effect.
     private final Set<String> used = new HashSet<>();
+    private final Map<String, Set<String>> targets = new HashMap<>();
     private @Nullable Map<String, RenderedFile> accepted;
     private Rendering installed = Rendering.NONE;
     // The snapshot to install when a pause ends; null before the first.
@@ -57,6 +61,7 @@ public final class FileAgent implements ConfigParticipant {
         this.directory = directory;
         this.checker = checker;
         this.activator = new FileActivator(directory, checker, reloader);
+        this.reloader = reloader;
         this.log = log;
     }
 
@@ -124,17 +129,29 @@ public final class FileAgent implements ConfigParticipant {
             log.accept("applied " + describe(change));
             outcome.succeeded(change, toStatuses(result));
             used.retainAll(installed.used());
+            targets.keySet().retainAll(used);
         }
     }
 
     private Function<String, KeyStatus> toStatuses(ProgramEffect result) {
+        Function<String, ProgramEffect> effects = findEffects(result);
         return name -> {
             if (result.isFailure() || result.equals(PAUSED)) return result.toStatus(name);
             if (!used.contains(name)) return new KeyStatus(name, Effect.NOT_READ, "it reaches no file on this host");
             if (result.effect() == Effect.LIVE && installed.onlyCopied().contains(name))
                 return new KeyStatus(name, Effect.UNKNOWN, "its file is written, but no template reads this key");
-            return result.toStatus(name);
+            return effects.apply(name).toStatus(name);
         };
+    }
+
+    /** After a successful reload, a key or config file has the most severe effect of the files that it reaches. */
+    private Function<String, ProgramEffect> findEffects(ProgramEffect result) {
+        if (result.effect() != Effect.LIVE) return name -> result;
+        Map<String, ProgramEffect> byFile = reloader.inspect(installed.files().keySet());
+        return name -> targets.getOrDefault(name, Set.of()).stream()
+                .map(file -> byFile.getOrDefault(file, result))
+                .max(Comparator.comparingInt(each -> each.effect().severity()))
+                .orElse(result);
     }
 
     @Override
@@ -185,6 +202,7 @@ public final class FileAgent implements ConfigParticipant {
     private void markInstalled(Rendering rendering) {
         installed = rendering;
         used.addAll(rendering.used());
+        targets.putAll(rendering.targets());
     }
 
     /**
@@ -250,8 +268,11 @@ public final class FileAgent implements ConfigParticipant {
         }
         String detail = "modified on the host at " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + "; "
                 + (failure.isEmpty() ? "restored" : "the repair failed, see the agent's log");
-        var shown = new ProgramEffect(failure.isEmpty() ? result.effect() : Effect.OVERRIDDEN, detail);
-        return sources.stream().map(shown::toStatus).toList();
+        Function<String, ProgramEffect> effects = findEffects(result);
+        return sources.stream()
+                .map(name -> new KeyStatus(
+                        name, failure.isEmpty() ? effects.apply(name).effect() : Effect.OVERRIDDEN, detail))
+                .toList();
     }
 
     /** A step that works on files. */

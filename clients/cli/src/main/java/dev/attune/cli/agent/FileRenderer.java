@@ -19,12 +19,14 @@ import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.Names;
 import dev.attune.model.text.TextFile;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,12 +82,12 @@ public final class FileRenderer {
                         .toList();
         ResolvedKeys keys = new ResolvedKeys(sources);
         Map<String, RenderedFile> files = new TreeMap<>();
-        Set<String> read = new HashSet<>();
+        Map<String, Set<String>> readByFile = new HashMap<>();
         for (FileContent file : written) {
             String name = file.file();
             // A template wins over a plain file, so that either can be released first during a migration.
             if (TemplateRenderer.isTemplate(name))
-                files.put(TemplateRenderer.outputName(name), expand(file, keys, read));
+                files.put(TemplateRenderer.outputName(name), expand(file, keys, readByFile));
             else files.putIfAbsent(name, new RenderedFile(fillIn(file), hasSecret(file), name));
         }
         if (jsonFile != null && !sources.isEmpty()) {
@@ -94,18 +96,21 @@ public final class FileRenderer {
                         ErrorCode.FAILED_PRECONDITION,
                         jsonFile + ": the application has a file of this name (expected: another name for --json)");
             Map<String, String> values = keys.values();
-            read.addAll(values.keySet());
+            readByFile.put(jsonFile, values.keySet());
             boolean asWritten = level.get().enables(CompatibilityLevel.Behavior.JSON_AS_WRITTEN);
             Bytes json = Bytes.utf8(JsonRenderer.render(values, keys.parse(), asWritten));
             boolean secret = !values.equals(keys.maskedValues());
             files.put(jsonFile, new RenderedFile(json, secret, sources.get(0).file()));
         }
-        return describeUse(files, all, read.isEmpty() ? read : keys.addDependencies(read));
+        readByFile.replaceAll((file, read) -> read.isEmpty() ? read : keys.addDependencies(new HashSet<>(read)));
+        return describeUse(files, all, readByFile);
     }
 
-    /** @param read the keys that the templates and the JSON file have read */
+    /** @param readByFile the keys that each template and the JSON file have read */
     private static Rendering describeUse(
-            Map<String, RenderedFile> files, Map<String, FileContent> all, Set<String> read) {
+            Map<String, RenderedFile> files, Map<String, FileContent> all, Map<String, Set<String>> readByFile) {
+        Set<String> read = new HashSet<>();
+        readByFile.values().forEach(read::addAll);
         Set<String> used = new HashSet<>(read);
         Set<String> onlyCopied = new HashSet<>();
         files.values().forEach(file -> used.add(file.source()));
@@ -119,17 +124,34 @@ public final class FileRenderer {
             if (copied || feedsTemplates) used.addAll(ResolvedKeys.listReferencedKeys(file));
         }
         onlyCopied.removeAll(read);
-        return new Rendering(files, used, onlyCopied);
+        return new Rendering(files, used, onlyCopied, findTargets(files, all, readByFile));
     }
 
-    /** @param read receives the keys that the template reads */
-    private RenderedFile expand(FileContent template, ResolvedKeys keys, Set<String> read) {
+    private static Map<String, Set<String>> findTargets(
+            Map<String, RenderedFile> files, Map<String, FileContent> all, Map<String, Set<String>> readByFile) {
+        Map<String, Set<String>> targets = new HashMap<>();
+        files.forEach((name, file) -> {
+            Set<String> names = new HashSet<>(readByFile.getOrDefault(name, Set.of()));
+            names.add(file.source());
+            FileContent copied = file.source().equals(name) ? all.get(name) : null;
+            if (copied != null) {
+                if (copied.keys() != null) names.addAll(copied.keys().keySet());
+                names.addAll(ResolvedKeys.listReferencedKeys(copied));
+            }
+            for (String each : names)
+                targets.computeIfAbsent(each, key -> new TreeSet<>()).add(name);
+        });
+        return targets;
+    }
+
+    /** @param readByFile receives the keys that the template reads */
+    private RenderedFile expand(FileContent template, ResolvedKeys keys, Map<String, Set<String>> readByFile) {
         Map<String, String> values = keys.values();
         Map<String, String> masked = keys.maskedValues();
         List<Document> sources = keys.parse();
         var renderer = new TemplateRenderer(values, sources, instance);
         String text = renderer.render(template.file(), template.text());
-        read.addAll(renderer.usedKeys());
+        readByFile.put(TemplateRenderer.outputName(template.file()), renderer.usedKeys());
         boolean secret = hasSecret(template)
                 || (!masked.equals(values)
                         && !text.equals(new TemplateRenderer(masked, sources, instance)

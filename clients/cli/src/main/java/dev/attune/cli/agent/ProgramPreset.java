@@ -28,7 +28,9 @@ public enum ProgramPreset {
         /** Succeeds if the program works. */
         HEALTHY,
         /** Succeeds unless a setting waits for a restart. */
-        COMPLETE
+        COMPLETE,
+        /** Lists the files that the program reads; see {@link FileUsage}. */
+        INSPECT
     }
 
     private final String owner;

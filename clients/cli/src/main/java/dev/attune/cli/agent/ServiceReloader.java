@@ -27,8 +27,10 @@ public final class ServiceReloader {
      * @param program the name of the program in a status
      * @param running fails if the program is not running
      * @param complete fails if a setting waits for a restart
+     * @param files lists the files that the program reads; see {@link FileUsage}
      */
-    public record Probes(String program, ShellCommand running, ShellCommand health, ShellCommand complete) {}
+    public record Probes(
+            String program, ShellCommand running, ShellCommand health, ShellCommand complete, ShellCommand files) {}
 
     /** The state of the program. */
     enum Condition {
@@ -87,6 +89,16 @@ public final class ServiceReloader {
     /** Returns which settings the program has not taken, although it has reloaded. */
     Optional<String> findPendingRestart() {
         return probes.complete.run(directory, variables(Set.of())).map(ShellCommand::stripCause);
+    }
+
+    /** Returns the effect of each file on the program, as far as a preset knows it. */
+    Map<String, ProgramEffect> inspect(Set<String> files) {
+        if (!probes.files.isGiven()) return Map.of();
+        Map<String, ProgramEffect> effects = FileUsage.inspect(probes.files, probes.program, directory, files);
+        // A file with its own reload command may belong to another program.
+        effects.replaceAll((file, effect) ->
+                reloads.findSpecific(file).filter(ShellCommand::isGiven).isPresent() ? ProgramEffect.LIVE : effect);
+        return effects;
     }
 
     private Optional<String> waitAfterReload(long nanos) {

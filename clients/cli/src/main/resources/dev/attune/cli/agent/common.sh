@@ -1,4 +1,4 @@
-# The start of every preset. A preset defines check, running, reload, healthy and complete; see ProgramPreset.
+# The start of every preset. A preset defines check, running, reload, healthy, complete and list_files; see ProgramPreset.
 PATH=$PATH:/usr/sbin:/sbin
 deadline=$(($(date +%s) + timeout - 2))
 
@@ -59,6 +59,27 @@ read_pid() {
 # Succeeds if process $1 has a child that is not in the list $2.
 has_new_child() {
   pgrep -P "$1" | grep -qvxF "${2:-none}"
+}
+
+# Splits a configuration into words, without its comments.
+split_words() {
+  sed 's/#.*//' | tr -s " \t\r\"';,[]{}=" '\n' | grep '[[:alnum:]]' | sort -u
+}
+
+# Prints the files that match the patterns on standard input, which may be relative to the folder of $config.
+expand_paths() (
+  cd "${config%/*}" || exit
+  IFS=
+  while read -r pattern; do
+    for path in $pattern; do
+      case $path in /*) ;; *) path=$PWD/$path ;; esac
+      [ ! -f "$path" ] || printf '%s\n' "$path"
+    done
+  done
+)
+
+inspect() {
+  { echo "$config" && list_files; } > "$ATTUNE_REPORT"
 }
 
 healthy() {

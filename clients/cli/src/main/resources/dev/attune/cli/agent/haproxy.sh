@@ -34,3 +34,12 @@ reload() {
     haproxy -D $(arguments "$main" | sed '1d; /^-D$/d; /^-s[ft]$/,$d') -sf "$main"
   fi
 }
+
+# The options -f and crt also take a folder, and a map is named in parentheses.
+list_files() {
+  arguments "$(find_main)" | sed -n '/^-f$/{n;p;s|$|/*.cfg|p;}' | { echo "$config" && expand_paths; } |
+    while read -r file; do
+      echo "$file"
+      tr '()' '  ' < "$file" | split_words | sed 'p; s|$|/*|' | expand_paths
+    done
+}

@@ -24,3 +24,10 @@ reload() {
 healthy() {
   master=$(find_master) && pgrep -P "$master" > /dev/null || fail "nginx has no workers"
 }
+
+# The dump has a header for each included file. Directives name the others, such as certificates.
+list_files() {
+  dump=$(nginx -T -q -c "$config") || exit
+  printf '%s\n' "$dump" | sed -n 's/^# configuration file \(.*\):$/\1/p'
+  printf '%s\n' "$dump" | split_words | expand_paths
+}

@@ -37,3 +37,7 @@ reload() {
 healthy() {
   get /-/ready > /dev/null
 }
+
+list_files() {
+  { cat "$config" && echo && arguments "$(find_main)"; } | split_words | expand_paths
+}

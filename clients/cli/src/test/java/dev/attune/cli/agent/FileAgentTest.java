@@ -49,6 +49,7 @@ final class FileAgentTest {
     private Path conf;
     private @Nullable String jsonFile;
     private @Nullable String health;
+    private @Nullable String listFiles;
     private List<String> excluded = List.of();
     private CompatibilityLevel level = CompatibilityLevel.NEWEST;
     private long revision = 1;
@@ -399,6 +400,22 @@ final class FileAgentTest {
         assertThat(agent.usedKeys()).contains("url", "host").doesNotContain("hots");
     }
 
+    @Test
+    void preset_confirmsOnlyTheFilesThatItsProgramReads() throws IOException {
+        listFiles = "printf '%s\\n%s\\t%s\\n' $ATTUNE_DIR/a $ATTUNE_DIR/b.conf 'c overrides n' > $ATTUNE_REPORT";
+        fileReloads.put("own.conf", "true");
+        start(null, "true");
+        release(Map.of("other.yaml", "gone: 1"));
+
+        release(Map.of(
+                "a.attune.mustache", "{{n}}", "v.yaml", "n: 1", "other.yaml", "m: 1", "b.conf", "1", "own.conf", "1"));
+
+        assertThat(List.of(status("n"), status("own.conf"))).containsOnly("live ");
+        assertThat(List.of(status("m"), status("gone")))
+                .containsOnly("unknown written, but the configuration of the program does not name this file");
+        assertThat(status("b.conf")).isEqualTo("overridden c overrides n");
+    }
+
     private String status(String key) {
         return source.config().keyStatuses().stream()
                 .filter(each -> each.key().equals(key))
@@ -434,7 +451,8 @@ final class FileAgentTest {
                                 "the program",
                                 command("status", null),
                                 command("health", health),
-                                command("status", null)),
+                                command("status", null),
+                                command("status", listFiles)),
                         Duration.ZERO),
                 line -> {});
         source.config().participate(agent);

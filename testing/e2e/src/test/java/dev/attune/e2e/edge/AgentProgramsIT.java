@@ -330,6 +330,12 @@ final class AgentProgramsIT {
                         + "/postgres -D " + home + "/data -c config_file=" + home + "/etc/postgresql.conf",
                 () -> asPostgres(home, "psql -h $PWD -Atc 'show lock_timeout' || true"));
 
+        asPostgres(home, "psql -h $PWD -c 'alter system set work_mem = 2000'");
+        put("postgresql-preset", "postgresql.conf", content.apply("7002") + "work_mem = 3000");
+        awaitStatus("postgresql-preset", "ALTER SYSTEM overrides work_mem");
+        JsonNode tls = rollOut("postgresql-preset", Map.of("postgresql.conf", content.apply("7002") + "ssl = on"));
+        assertThat(tls.path("reason").asText()).contains("server.crt is missing");
+
         put("postgresql-preset", "postgresql.conf", content.apply("7002") + "max_connections = 50");
         awaitStatus("postgresql-preset", "only at startup: max_connections");
         JsonNode broken = rollOut("postgresql-preset", Map.of("pg_hba.conf", "local all all trsut"));
@@ -374,6 +380,9 @@ final class AgentProgramsIT {
         startProgram(directory, command);
         await().atMost(TIMEOUT).until(served, text -> text.contains("7002"));
         awaitStatus(application, "\"effect\":\"live\"");
+
+        put(application, "unrelated.yml", "a: 1");
+        awaitStatus(application, preset + " does not name this file");
     }
 
     private void awaitStatus(String application, String text) {

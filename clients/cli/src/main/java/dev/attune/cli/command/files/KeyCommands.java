@@ -123,6 +123,7 @@ public final class KeyCommands {
                     .query("type", type == null ? null : type.word())
                     .query("strategy", strategy.word());
             int exit = send(context, file, ApiRequest.raw("PUT", path, body));
+            DottedNameNote.print(context, file, key);
             if (secret || given.contains(SecretSyntax.MARK)) ExposedReleaseOffer.print(context, file);
             return exit;
         }

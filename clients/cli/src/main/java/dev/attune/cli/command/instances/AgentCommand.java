@@ -159,7 +159,8 @@ public final class AgentCommand extends BaseCommand {
                 preset == null ? "the program" : preset.program(),
                 toCommand("status", local ? orPreset(null, Step.RUNNING) : null),
                 toCommand("health", local ? orPreset(verification.health, Step.HEALTHY) : verification.health),
-                toCommand("status", local ? orPreset(null, Step.COMPLETE) : null));
+                toCommand("status", local ? orPreset(null, Step.COMPLETE) : null),
+                toCommand("status", local ? orPreset(null, Step.INSPECT) : null));
         return new FileAgent(
                 new FileRenderer(subscription.instance(defaultId), subscription.files, excluded, jsonFile, level),
                 managed,

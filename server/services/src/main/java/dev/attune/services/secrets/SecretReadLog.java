@@ -3,12 +3,14 @@ package dev.attune.services.secrets;
 import dev.attune.access.Principal;
 import dev.attune.config.audit.AuditSettings;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FileContent;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,13 @@ public final class SecretReadLog {
     /** Records a read whatever the audit settings are. The caller discloses the secrets only after that succeeded. */
     public void record(Principal caller, SecretRead read) {
         reads.run(toTxn(caller, read, ""));
+    }
+
+    /** Records the read of those secrets of a content that the caller may read, if there are any. */
+    public void recordReadable(Principal caller, Coordinate file, FileContent content) {
+        List<String> keys =
+                Secrets.findReadableKeys(file, Objects.requireNonNullElse(content.keys(), Map.of()), caller.rights());
+        if (!keys.isEmpty()) record(caller, new SecretRead(file, content.release(), keys));
     }
 
     /** Records that secrets of a file's namesake in another environment are copied into it. Does nothing without keys. */

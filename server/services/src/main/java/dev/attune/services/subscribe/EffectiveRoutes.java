@@ -19,9 +19,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.TunedKey;
-import dev.attune.services.secrets.SecretRead;
 import dev.attune.services.secrets.SecretReadLog;
-import dev.attune.services.secrets.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -91,9 +89,7 @@ public final class EffectiveRoutes implements Routes {
             FileContent content = each.content();
             Coordinate file =
                     new Coordinate(instance.environment(), instance.application(), content.cluster(), content.file());
-            List<String> keys = Secrets.findReadableKeys(
-                    file, Objects.requireNonNullElse(content.keys(), Map.of()), caller.rights());
-            if (!keys.isEmpty()) secretReads.record(caller, new SecretRead(file, content.release(), keys));
+            secretReads.recordReadable(caller, file, content);
         }
     }
 

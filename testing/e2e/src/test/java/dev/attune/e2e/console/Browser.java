@@ -134,7 +134,7 @@ final class Browser implements AutoCloseable {
     /** Returns the first control whose text, label or title starts with the name. An open dialog hides the page. */
     Locator find(String name) {
         Pattern start = startingWith(name);
-        return front().locator("button, a, label.checkbox")
+        return front().locator("button, a, summary, label.checkbox")
                 .filter(new Locator.FilterOptions().setHasText(start))
                 .or(front().locator("button").and(page.getByLabel(start).or(page.getByTitle(start))))
                 .first();

@@ -263,6 +263,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.fill("Environment", "strict");
         browser.fill("Application", "cloned");
         browser.fill("Owner", "team-db");
+        browser.click("Also copy the values of secrets");
         browser.click("Review");
         browser.confirm("Release to strict");
         awaitContent("envs/strict/apps/cloned/files/own.properties", "size=${cloned/db.yaml#pool}");
@@ -452,7 +453,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("New overlay");
         browser.fill("Overlay", "east");
         browser.confirm("Open editor");
-        browser.page().locator(".cm-content").fill("pool: 20");
+        setValue("pool", "20");
         browser.release();
         browser.sees("Released.");
 

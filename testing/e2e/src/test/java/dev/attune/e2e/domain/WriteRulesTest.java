@@ -180,7 +180,7 @@ final class WriteRulesTest extends SharedNodeFixture {
         try (AttuneClient client = connect()) {
             rejectTypedPassword(client, environment);
 
-            assertThat(undo.run(environment)).contains("orders/i1 REJECTED");
+            assertThat(undo.run(environment)).contains("orders/i1 rejected the release");
 
             assertUnchanged(environment);
         }

@@ -566,6 +566,7 @@ export const en = {
   ifOtherRollout: "If a file is locked",
   scheduledPlan: "Scheduled rollout",
   requestedPlan: "Requested rollout",
+  voteOfInstances: "Running instances:",
   guardsNotReady: "The rollout could not start now.",
   comments: "Comments",
   addComment: "Comment",

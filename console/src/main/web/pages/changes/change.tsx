@@ -1,8 +1,8 @@
-import type { GuardReadiness } from "../../api/generated";
+import type { GuardReadiness, VoteResponse } from "../../api/generated";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../../api/estate";
 import { fileLabel, filePath, locate, readVersion } from "../../api/files";
-import { api, withQuery } from "../../api/http";
+import { api, read, withQuery } from "../../api/http";
 import { ONCE, useLive, useReading } from "../../api/live";
 import { checkAdministrator } from "../../api/rights";
 import { useSeen } from "../../api/seen";
@@ -87,6 +87,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
               .map((line) => (
                 <Notice tone="active">{line}</Notice>
               ))}
+            {open && outdated.size === 0 && <VoteNotice env={env} id={id} digest={digest} />}
             {due && <Notice tone="active">{t.due(fully(new Date(due)))}</Notice>}
             <div class="fields">
               <Stat label={t.author} value={author}>
@@ -124,6 +125,19 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
         )}
       </Shown>
     </Page>
+  );
+}
+
+/** What the running instances say about a content. They are asked once for each content, because that costs them work. */
+function VoteNotice({ env, id, digest }: { env: string; id: string; digest: string | undefined }) {
+  const path = api`envs/${env}/changes/${id}/vote`;
+  const vote = useReading(`${path} ${digest}`, (signal) => read<VoteResponse>(path, { signal }), ONCE).value;
+  if (!vote) return null;
+  const tone = vote.outcome === "rejected" ? "failed" : vote.outcome === "accepted" ? "done" : "idle";
+  return (
+    <Notice tone={tone}>
+      <strong>{t.voteOfInstances}</strong> {localize(vote.summary)}
+    </Notice>
   );
 }
 

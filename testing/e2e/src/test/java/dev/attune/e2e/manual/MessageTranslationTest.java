@@ -17,12 +17,30 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 final class MessageTranslationTest {
     /** The console shows an untranslated message in English, so a contributor need not write Chinese. */
-    private static final int UNTRANSLATED_PERCENT_MAX = Integer.getInteger("attune.untranslated", 10);
+    private static final int UNTRANSLATED_PERCENT_MAX = 10;
 
+    private static final List<String> SHOWN_PACKAGES = List.of(
+            "access",
+            "api",
+            "config",
+            "rollout",
+            "tuning",
+            "services",
+            "autopilot",
+            "http",
+            "model/config",
+            "model/text",
+            "server/login",
+            "server/membership",
+            "server/keyspace",
+            "spring/live",
+            "spring/adapter",
+            "client/config",
+            "cli/agent",
+            "cli/process");
     private static final Pattern SHOWN_IN_CONSOLE = Pattern.compile("src/main/java/dev/attune/"
             + "(?!.*(/(otlp|grpc|event|channel|validation|keys)/|ApiHeader))"
-            + "(access|api|config|rollout|tuning|centre|autopilot|http|model/(config|text)"
-            + "|server/(login|membership|keyspace)|spring/(live|adapter)|client/config|cli/(agent|process))/");
+            + "(" + String.join("|", SHOWN_PACKAGES) + ")/");
 
     @Test
     void messagesThatTheConsoleShows_areTranslated() throws IOException {
@@ -30,6 +48,9 @@ final class MessageTranslationTest {
         List<Path> sources = new ArrayList<>();
         for (String folder : List.of("model", "domain", "server", "clients"))
             sources.addAll(findSources(root.resolve(folder)));
+        // A renamed package must not drop out unnoticed.
+        assertThat(SHOWN_PACKAGES).allMatch(name -> sources.stream()
+                .anyMatch(each -> each.toString().replace('\\', '/').contains("/dev/attune/" + name + "/")));
         Map<String, Path> untranslated = MessageExtractor.extract(sources);
         int all = untranslated.size();
 
@@ -40,8 +61,9 @@ final class MessageTranslationTest {
             json.readTree(hidden).forEach(each -> untranslated.remove(each.asText()));
         }
 
+        json.writeValue(Path.of("target", "untranslated.json").toFile(), untranslated.keySet());
         assertThat(all).isGreaterThan(1000);
-        assertThat(untranslated).hasSizeLessThanOrEqualTo(all * UNTRANSLATED_PERCENT_MAX / 100);
+        assertThat(untranslated.size()).as("the messages in target/untranslated.json").isLessThanOrEqualTo(all * UNTRANSLATED_PERCENT_MAX / 100);
     }
 
     /** Skips build output, which other modules may be changing. */

@@ -317,7 +317,8 @@ export const en = {
   },
   tuningPaused: "Auto-tuning paused",
   pauseTuning: "Pause auto-tuning",
-  pauseTuningEffect: "Policies stop until you resume auto-tuning. From compatibility level 3, tuned keys return to their declared values, but flags stay off.",
+  pauseTuningEffect:
+    "Policies stop until you resume auto-tuning. From compatibility level 3, tuned keys return to their declared values, but flags stay off.",
   allEnvironments: "All environments",
   delivery: "Delivery",
   admin: "Administration",

@@ -3,6 +3,7 @@ package dev.attune.spring.cloud;
 import dev.attune.spring.live.ReleaseAttempt;
 import dev.attune.spring.live.ReleaseEvents;
 import dev.attune.spring.live.ReleaseStep;
+import dev.attune.spring.live.SpringClasses;
 import dev.attune.spring.source.PropertyDiff;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -129,7 +130,7 @@ public final class RefreshScopeStep implements ReleaseStep {
     }
 
     private boolean isSpring(String name) {
-        return className(name).startsWith("org.springframework.");
+        return SpringClasses.includes(className(name));
     }
 
     private String className(String name) {

@@ -67,7 +67,7 @@ final class BeanUsage {
     }
 
     static boolean isSpring(PropertiesBean bean) {
-        return bean.declaringClass().getName().startsWith("org.springframework.");
+        return SpringClasses.includes(bean.declaringClass().getName());
     }
 
     static Finding finding(PropertiesBean bean, Effect effect, String detail) {

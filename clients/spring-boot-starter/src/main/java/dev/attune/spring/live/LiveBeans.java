@@ -92,7 +92,7 @@ public final class LiveBeans implements BeanFactoryPostProcessor, PriorityOrdere
     static boolean isApplicationProperties(Class<?> type) {
         return MergedAnnotations.from(type, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
                         .isPresent(ConfigurationProperties.class)
-                && !type.getName().startsWith("org.springframework.");
+                && !SpringClasses.includes(type.getName());
     }
 
     private Live<Object> createHandle(ConfigurableListableBeanFactory factory, String name) {

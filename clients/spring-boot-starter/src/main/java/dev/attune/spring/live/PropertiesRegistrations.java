@@ -57,6 +57,6 @@ final class PropertiesRegistrations {
     }
 
     private static boolean isFramework(Class<?> type) {
-        return type.getName().startsWith("org.springframework.");
+        return SpringClasses.includes(type.getName());
     }
 }

@@ -42,7 +42,7 @@ final class ReflectionHintsProcessor implements BeanFactoryInitializationAotProc
         String name = type.getName();
         if (type.isPrimitive() || type.isArray() || type.isEnum() || name.startsWith("java.") || !seen.add(type))
             return;
-        if (name.startsWith("org.springframework.")) return;
+        if (SpringClasses.includes(name)) return;
         ReflectionUtils.doWithFields(type, field -> {
             fields.add(field);
             addMembers(field.getType(), fields, methods, seen);

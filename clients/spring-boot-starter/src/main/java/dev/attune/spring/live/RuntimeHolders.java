@@ -70,7 +70,7 @@ final class RuntimeHolders {
 
     private static boolean isProperties(Field field) {
         String type = field.getType().getName();
-        return type.startsWith("org.springframework.")
+        return SpringClasses.includes(type)
                 && !Modifier.isStatic(field.getModifiers())
                 && type.contains("Properties")
                 && field.trySetAccessible();

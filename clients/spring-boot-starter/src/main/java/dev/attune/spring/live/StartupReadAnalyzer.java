@@ -108,7 +108,7 @@ final class StartupReadAnalyzer {
             Method factoryMethod = PropertiesBean.factoryMethodOf(factory.getMergedBeanDefinition(dependent));
             if (factoryMethod != null) code.add(factoryMethod);
             // The framework's classes cannot refer to the application's fields.
-            if (type.getName().startsWith("org.springframework.")) continue;
+            if (SpringClasses.includes(type.getName())) continue;
             code.addAll(List.of(type.getDeclaredConstructors()));
             code.addAll(findStartupCode(type));
         }

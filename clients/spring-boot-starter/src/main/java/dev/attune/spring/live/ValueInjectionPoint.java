@@ -34,7 +34,7 @@ record ValueInjectionPoint(Member member, int parameter, String placeholders, bo
 
     /** Returns the injection points in the fields, methods and constructors of a class. */
     static List<ValueInjectionPoint> ofClass(Class<?> type) {
-        if (type.getName().startsWith("org.springframework.") || type.getName().startsWith("java.")) return List.of();
+        if (SpringClasses.includes(type.getName()) || type.getName().startsWith("java.")) return List.of();
         List<ValueInjectionPoint> found = new ArrayList<>();
         ReflectionUtils.doWithFields(type, field -> {
             if (!Modifier.isStatic(field.getModifiers()))

@@ -6,10 +6,10 @@ import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.PhaseDirectives;
-import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,15 +50,15 @@ final class CanaryReplacement {
         long place = Math.max(0, record.at().bound());
         for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
             long taken = CohortOrder.of(record, each.getKey(), each.getValue().progress());
-            if (taken != Placement.LAST) place = Math.max(place, taken);
+            if (taken != TargetPlacement.LAST) place = Math.max(place, taken);
         }
         List<InstanceChange> changes = new ArrayList<>();
         for (InstanceRef each : input.concerned()) {
             Target known = rollout.targets().get(each);
             if (known != null && !mayReturn(each, known.progress())) continue;
             place += PLACE_SPACING;
-            Placement history =
-                    known == null ? Placement.INITIAL : known.progress().placement();
+            TargetPlacement history =
+                    known == null ? TargetPlacement.INITIAL : known.progress().placement();
             InstanceProgress offered = new InstanceProgress(InstanceState.OFFERED, "", record.step(), input.nowMillis())
                     .withPlacement(history.withPlace(place));
             changes.add(new InstanceChange(each, offered, known == null ? 0 : known.revision()));
@@ -132,7 +132,7 @@ final class CanaryReplacement {
         int canaries = StageCohort.remaining(rollout).members().size();
         long deferred = rollout.targets().values().stream()
                 .map(Target::progress)
-                .filter(each -> !each.dropped() && each.placement().place() == Placement.LAST)
+                .filter(each -> !each.dropped() && each.placement().place() == TargetPlacement.LAST)
                 .count();
         long candidates = rollout.listRemaining().size() - canaries - deferred;
         // If the whole fleet abstains, trying every instance would not help.
@@ -147,7 +147,7 @@ final class CanaryReplacement {
         InstanceProgress progress = target.progress();
         InstanceProgress next = progress.advance(
                         InstanceState.OFFERED, progress.reason(), record.step(), input.nowMillis())
-                .withPlacement(progress.placement().withPlace(Placement.LAST));
+                .withPlacement(progress.placement().withPlace(TargetPlacement.LAST));
         return new InstanceChange(instance, next, target.revision());
     }
 

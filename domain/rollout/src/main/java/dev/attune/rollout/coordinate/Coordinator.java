@@ -11,10 +11,10 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
-import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.RolloutReasons;
@@ -233,7 +233,7 @@ public final class Coordinator {
         if (awaitsFirstVote)
             deadline = Math.max(deadline, record.plan().strategy().applyMillis());
         if (!record.phase().isUndo()
-                && open.values().stream().anyMatch(each -> each.placement().place() != Placement.BY_HASH))
+                && open.values().stream().anyMatch(each -> each.placement().place() != TargetPlacement.BY_HASH))
             deadline *= NEWCOMER_DEADLINE_FACTOR;
         if (open.keySet().stream().anyMatch(restarts::excuses))
             deadline = Math.max(deadline, record.plan().restarts().timeoutMillis());

@@ -3,8 +3,8 @@ package dev.attune.rollout.coordinate;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.CohortOrder;
 import dev.attune.rollout.record.InstanceRef;
-import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.rules.FleetRules;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ record StageCohort(long bound, List<InstanceRef> members) {
         Map<InstanceRef, Long> remaining = findPlaces(rollout);
         long[] places = remaining.values().stream()
                 .mapToLong(Long::longValue)
-                .filter(place -> place != Placement.LAST)
+                .filter(place -> place != TargetPlacement.LAST)
                 .sorted()
                 .toArray();
         int count = Math.min(plan.limit(stage, remaining.size()), places.length);

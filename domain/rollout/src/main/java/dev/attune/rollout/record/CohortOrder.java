@@ -13,7 +13,7 @@ public final class CohortOrder {
     /** Returns the place of a target, which is its hash unless the rollout has assigned another one. */
     public static long of(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
         long assigned = progress.placement().place();
-        return assigned == Placement.BY_HASH ? of(record.environment(), record.number(), instance) : assigned;
+        return assigned == TargetPlacement.BY_HASH ? of(record.environment(), record.number(), instance) : assigned;
     }
 
     /** Returns the hash of an instance: 0 or more, the smallest first. */

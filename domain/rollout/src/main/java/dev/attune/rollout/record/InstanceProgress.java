@@ -20,10 +20,10 @@ public record InstanceProgress(
         long timeMillis,
         boolean restarted,
         boolean dropped,
-        Placement placement) {
+        TargetPlacement placement) {
     /** Creates the progress of an instance that has been a target since the rollout began. */
     public InstanceProgress(InstanceState state, String reason, long step, long timeMillis, boolean restarted) {
-        this(state, reason, step, timeMillis, restarted, false, Placement.INITIAL);
+        this(state, reason, step, timeMillis, restarted, false, TargetPlacement.INITIAL);
     }
 
     /** Creates the progress of an instance that was not restarted. */
@@ -43,7 +43,7 @@ public record InstanceProgress(
                 next, why, atStep, nowMillis, restarted || next == InstanceState.RESTARTING, false, placement);
     }
 
-    public InstanceProgress withPlacement(Placement other) {
+    public InstanceProgress withPlacement(TargetPlacement other) {
         return new InstanceProgress(state, reason, step, timeMillis, restarted, dropped, other);
     }
 

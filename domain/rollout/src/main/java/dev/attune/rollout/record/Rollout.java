@@ -50,7 +50,7 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
                         || targets.values().stream()
                                 .map(Target::progress)
                                 .anyMatch(each ->
-                                        each.dropped() || !each.placement().equals(Placement.INITIAL)));
+                                        each.dropped() || !each.placement().equals(TargetPlacement.INITIAL)));
     }
 
     /** This rollout with targets that no later change reaches. */

@@ -81,10 +81,10 @@ public final class RolloutRecordCodec {
     }
 
     public static Bytes encode(InstanceProgress progress) {
-        Placement placement = progress.placement();
+        TargetPlacement placement = progress.placement();
         int form = progress.restarted() ? FORM_OF_RESTARTS : FORM;
         if (progress.dropped()) form = FORM_OF_DEPARTURE;
-        if (!placement.equals(Placement.INITIAL)) form = FORM_OF_PLACEMENT;
+        if (!placement.equals(TargetPlacement.INITIAL)) form = FORM_OF_PLACEMENT;
         Encoder out = new Encoder(32)
                 .byteValue(form)
                 .varint(progress.state().ordinal())
@@ -109,8 +109,9 @@ public final class RolloutRecordCodec {
                     placed ? in.bool() : form == FORM_OF_RESTARTS,
                     placed ? in.bool() : form == FORM_OF_DEPARTURE,
                     placed
-                            ? new Placement(in.fixed64(), in.varint(Integer.MAX_VALUE), in.varint(Integer.MAX_VALUE))
-                            : Placement.INITIAL);
+                            ? new TargetPlacement(
+                                    in.fixed64(), in.varint(Integer.MAX_VALUE), in.varint(Integer.MAX_VALUE))
+                            : TargetPlacement.INITIAL);
         });
     }
 

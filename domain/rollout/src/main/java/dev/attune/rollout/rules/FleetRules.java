@@ -6,10 +6,10 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
-import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetPlacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +154,7 @@ public final class FleetRules {
     /** Returns the progress of a target that the rollout goes on without. */
     public static InstanceProgress drop(
             RolloutRecord record, InstanceRef instance, InstanceProgress progress, String reason, long nowMillis) {
-        Placement placement = PhaseDirectives.inCohort(record, instance, progress)
+        TargetPlacement placement = PhaseDirectives.inCohort(record, instance, progress)
                 ? progress.placement().withPlace(record.at().bound())
                 : progress.placement();
         return new InstanceProgress(InstanceState.LOST, reason, record.step(), nowMillis, false, true, placement);

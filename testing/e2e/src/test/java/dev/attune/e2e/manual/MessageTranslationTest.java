@@ -63,7 +63,9 @@ final class MessageTranslationTest {
 
         json.writeValue(Path.of("target", "untranslated.json").toFile(), untranslated.keySet());
         assertThat(all).isGreaterThan(1000);
-        assertThat(untranslated.size()).as("the messages in target/untranslated.json").isLessThanOrEqualTo(all * UNTRANSLATED_PERCENT_MAX / 100);
+        assertThat(untranslated.size())
+                .as("the messages in target/untranslated.json")
+                .isLessThanOrEqualTo(all * UNTRANSLATED_PERCENT_MAX / 100);
     }
 
     /** Skips build output, which other modules may be changing. */

@@ -5,9 +5,9 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.simulator.judge.BrokenInvariant;
 import dev.attune.simulator.judge.Invariant;
 import dev.attune.simulator.reach.MarkerCoverage;
@@ -83,8 +83,8 @@ final class OutcomeInvariants {
             long place = each.placement().place();
             if (each.dropped()) reach.mark(RolloutMarker.COMMITTED_WITHOUT_DROPPED);
             if (each.abstains()) reach.mark(RolloutMarker.COMMITTED_WITH_ABSTENTION);
-            if (place == Placement.LAST) reach.mark(RolloutMarker.ABSTAINING_CANARY_DEFERRED);
-            else if (place != Placement.BY_HASH && each.state() == InstanceState.APPLIED)
+            if (place == TargetPlacement.LAST) reach.mark(RolloutMarker.ABSTAINING_CANARY_DEFERRED);
+            else if (place != TargetPlacement.BY_HASH && each.state() == InstanceState.APPLIED)
                 reach.mark(RolloutMarker.NEWCOMER_ENROLLED);
         }
     }

@@ -10,10 +10,10 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
-import dev.attune.rollout.record.Placement;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.simulator.judge.BrokenInvariant;
 import dev.attune.simulator.judge.Invariant;
 import dev.attune.simulator.reach.MarkerCoverage;
@@ -316,7 +316,7 @@ final class RolloutChecker {
     private static boolean isFormerCanary(Instance instance, Board.Entry entry, RolloutRecord record) {
         Target target = entry.targets().get(instance.ref());
         if (target == null) return true;
-        return target.progress().placement().place() != Placement.BY_HASH
+        return target.progress().placement().place() != TargetPlacement.BY_HASH
                 && !PhaseDirectives.inCohort(record, instance.ref(), target.progress());
     }
 

@@ -7,7 +7,7 @@ package dev.attune.rollout.record;
  * @param canaryStops how often the instance stopped in an orderly way while it had the release
  * @param otherStops how often it did so without the release
  */
-public record Placement(long place, int canaryStops, int otherStops) {
+public record TargetPlacement(long place, int canaryStops, int otherStops) {
     /** The place of a target that was connected when the rollout began. */
     public static final long BY_HASH = -1;
 
@@ -15,20 +15,20 @@ public record Placement(long place, int canaryStops, int otherStops) {
     public static final long LAST = Long.MAX_VALUE;
 
     /** The placement of a target to which nothing has happened. */
-    public static final Placement INITIAL = new Placement(BY_HASH, 0, 0);
+    public static final TargetPlacement INITIAL = new TargetPlacement(BY_HASH, 0, 0);
 
-    public Placement {
+    public TargetPlacement {
         if (place < BY_HASH) throw new IllegalArgumentException("place: " + place + " (expected: >= -1)");
         if (canaryStops < 0) throw new IllegalArgumentException("canaryStops: " + canaryStops + " (expected: >= 0)");
         if (otherStops < 0) throw new IllegalArgumentException("otherStops: " + otherStops + " (expected: >= 0)");
     }
 
-    public Placement withPlace(long other) {
-        return new Placement(other, canaryStops, otherStops);
+    public TargetPlacement withPlace(long other) {
+        return new TargetPlacement(other, canaryStops, otherStops);
     }
 
     /** Returns this placement with one more orderly stop. */
-    public Placement withStop(boolean canary) {
-        return new Placement(place, canaryStops + (canary ? 1 : 0), otherStops + (canary ? 0 : 1));
+    public TargetPlacement withStop(boolean canary) {
+        return new TargetPlacement(place, canaryStops + (canary ? 1 : 0), otherStops + (canary ? 0 : 1));
     }
 }

@@ -2,6 +2,7 @@ package dev.attune.spring.cloud;
 
 import dev.attune.spring.bind.PropertiesBean;
 import dev.attune.spring.live.ReleaseAttempt;
+import dev.attune.spring.live.SpringClasses;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -71,9 +72,7 @@ record IndirectReads(ConfigurableListableBeanFactory factory, ReleaseAttempt att
     private boolean isOwn(String bean) {
         if (!factory.containsBeanDefinition(bean)) return false;
         Method method = factoryMethodOf(bean);
-        return !(method == null ? typeOf(bean) : method.getDeclaringClass())
-                .getName()
-                .startsWith("org.springframework.");
+        return !SpringClasses.includes((method == null ? typeOf(bean) : method.getDeclaringClass()).getName());
     }
 
     private @Nullable Method factoryMethodOf(String bean) {

@@ -69,7 +69,7 @@ final class KubernetesTest {
     @Test
     void misspeltValue_isRefused() {
         assertThatThrownBy(() -> render("replicas=5")).hasMessageContaining("replicas");
-        assertThatThrownBy(() -> render("image.sha=abc")).hasMessageContaining("sha");
+        assertThatThrownBy(() -> render("image.digest=abc")).hasMessageContaining("digest");
     }
 
     @Test

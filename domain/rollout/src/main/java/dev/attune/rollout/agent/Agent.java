@@ -24,9 +24,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between a node's subscriptions and the stored rollouts. The host keeps the {@link ActiveRollouts}, and tells of every
- * change of them and of what happens to its subscriptions; then it sends what {@link #due} says and writes what
- * {@link #writes} says. One thread.
+ * Connects a node's subscriptions to the stored rollouts. The host maintains the {@link ActiveRollouts}, and reports
+ * each change to them and each subscription event. It then sends the directives that {@link #due} returns, and stores
+ * the writes that {@link #writes} returns. Not thread-safe.
  */
 public final class Agent {
     private static final int FULL_REASONS = 2;
@@ -39,7 +39,7 @@ public final class Agent {
     private final Map<Name, Local> byInstance = new LinkedHashMap<>();
     private final List<Local> toAsk = new ArrayList<>();
     private final List<Local> toWrite = new ArrayList<>();
-    // What the host has in hand, so that nothing is handed to it twice.
+    // The writes already returned to the host, so that none is returned twice.
     private final Map<RolloutId, Map<InstanceRef, InstanceWrite>> returned = new TreeMap<>();
 
     // Failed starts that are not stored yet. They outlive the subscription of the failed process.
@@ -64,7 +64,7 @@ public final class Agent {
                 failedStarts.computeIfAbsent(id, none -> new TreeMap<>()).put(instance, "it failed to start: " + cause);
     }
 
-    /** The rollouts have taken in a change of this key. */
+    /** Handles a change of this key. Call it after the change was applied to the active rollouts. */
     public void changed(RolloutKeys.Address address) {
         RolloutId id = address.rollout();
         if (address instanceof RolloutKeys.Address.OfInstance target) touch(id.environment(), target.instance());
@@ -78,9 +78,9 @@ public final class Agent {
     }
 
     /**
-     * A subscription began. An instance may have several.
+     * Adds a subscription. An instance may have several.
      *
-     * @param subscription a name that this node gives no other
+     * @param subscription an id that is unique on this node
      */
     public void subscribed(long subscription, String environment, InstanceRef instance) {
         subscribed(subscription, environment, instance, false);
@@ -114,7 +114,7 @@ public final class Agent {
         return target != null && !target.progress().dropped();
     }
 
-    /** A subscription ended; unknown ones are passed over. */
+    /** Removes a subscription. An unknown id is ignored. */
     public void unsubscribed(long subscription) {
         Subscription ended = subscriptions.remove(subscription);
         if (ended == null) return;
@@ -125,9 +125,9 @@ public final class Agent {
     }
 
     /**
-     * An instance answered.
+     * Records an instance's response.
      *
-     * @return whether it is an answer to what was asked last on this subscription; else it is refused (R6)
+     * @return true if it responds to the last directive on this subscription; any other response is refused (R6)
      */
     public boolean answered(long subscription, Answer answer) {
         Subscription from = subscriptions.get(subscription);
@@ -149,7 +149,7 @@ public final class Agent {
                 answer.kind(), answer.rollout(), answer.step(), answer.reason().substring(0, SHORT_REASON) + "...");
     }
 
-    /** What came due since the last call. What is returned counts as sent. */
+    /** Returns the directives that became due since the last call. They count as sent. */
     public List<PendingDirective> due() {
         List<PendingDirective> due = new ArrayList<>();
         for (Local local : toAsk)
@@ -183,11 +183,11 @@ public final class Agent {
     }
 
     /**
-     * What is to be stored of the answers, and has not been returned since something of it changed. A write that failed
-     * or may have failed is handed back by {@link #retry}; one whose compares did not hold may be forgotten, for the
-     * change that was in its way leads to the next.
+     * Returns the writes that store the instances' responses. A write is returned again only if its content or its
+     * expected revisions change. Pass a write that failed, or may have failed, to {@link #retry}. A write whose
+     * compares failed can be dropped, because the conflicting change triggers the next write.
      *
-     * @param nowMillis since 1970, only to be shown
+     * @param nowMillis epoch milliseconds, for timestamps and for the expiry of unstored stops
      */
     public List<InstanceWrite> writes(long nowMillis) {
         List<InstanceWrite> writes = writeFailedStarts(nowMillis);
@@ -252,7 +252,7 @@ public final class Agent {
         return last != null && last.instanceRevision() == target.revision();
     }
 
-    /** The write may not have been carried out: it is looked at again. */
+    /** Reports that a write may not have been applied, so that {@link #writes} considers it again. */
     public void retry(InstanceWrite write) {
         Map<InstanceRef, InstanceWrite> handed = returned.get(new RolloutId(write.environment(), write.rollout()));
         if (handed != null) handed.remove(write.instance());
@@ -290,14 +290,17 @@ public final class Agent {
         return before == null || !before.saysSameAs(write) ? Optional.of(write) : Optional.empty();
     }
 
-    /** Whether someone who went along at this step says that he does not. */
+    /** Returns whether an instance now refuses a release that it has applied, or has agreed to in this step. */
     private static boolean takesBack(RolloutRecord record, InstanceProgress stored, Answer answer) {
         boolean wentAlong = !stored.state().isRefusal() && stored.state() != InstanceState.REVERTED;
         boolean hasRelease = stored.state() == InstanceState.APPLIED || stored.state() == InstanceState.RESTART_PENDING;
         return wentAlong && (hasRelease || stored.step() == record.step()) && Strength.isRefusal(answer.kind());
     }
 
-    /** The weakest answer of an instance's subscriptions; a yes only when all have said it. */
+    /**
+     * Returns the weakest response of an instance's subscriptions. A refusal counts at once; any other response only
+     * after all have responded. Returns null until then.
+     */
     private @Nullable Answer weakest(RolloutId id, Local local, Directive wanted) {
         Answer weakest = null;
         boolean all = true;

@@ -6,7 +6,7 @@ import dev.attune.model.rollout.RestartScope;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What was said about one rollout on one subscription. */
+/** The last directive and response for one rollout on one subscription. */
 final class Conversation {
     private @Nullable Directive asked;
     private @Nullable Answer answer;
@@ -16,8 +16,9 @@ final class Conversation {
     private @Nullable String abstention;
 
     /**
-     * The directive to send for {@code wanted}, if it was not sent already. A subscription that has not accepted the
-     * value itself is asked for that before it is asked to hold it: another process of the same id may have voted.
+     * Returns the directive to send for {@code wanted}, unless it was already sent. A subscription must accept the
+     * value itself before it is asked to store it, because the recorded vote may be from another process with the same
+     * id.
      */
     Optional<Directive> due(Directive wanted) {
         if (wanted.kind() == Directive.Kind.CONFIRM && applied) return Optional.empty();
@@ -37,13 +38,13 @@ final class Conversation {
         return Optional.of(next);
     }
 
-    /** Takes an answer; whether it is one to what was asked last (R6). */
+    /** Records a response. Returns false if it does not match the last directive (R6). */
     boolean takes(Answer given) {
         if (asked == null || given.step() != asked.step() || !asked.kind().takes(given.kind())) return false;
         if (given.kind() == Answer.Kind.RESTART_NEEDED && asked.restarts() == RestartScope.NONE) return false;
         // An instance that abstained has accepted nothing that it could write to disk.
         if (asked.kind() == Directive.Kind.STAGE && abstention != null) given = Answer.abstain(asked, abstention);
-        // The weaker of two answers stays: who refused once has refused.
+        // The weaker of two responses is retained, so a refusal cannot be withdrawn.
         if (answer != null && Strength.of(answer.kind()) <= Strength.of(given.kind())) return true;
         answer = given;
         if (asked.kind() == Directive.Kind.PREPARE)
@@ -53,10 +54,10 @@ final class Conversation {
         return true;
     }
 
-    /** What was answered at {@code step}, if anything that is to be stored was. */
+    /** Returns the response for the step of {@code wanted}, if there is one to store. */
     Optional<Answer> answerTo(Directive wanted) {
         if (answer == null || asked == null || asked.step() != wanted.step()) return Optional.empty();
-        // A vote that was repeated to be able to hold the value is stored only when it is a no.
+        // A vote that was repeated before storing the value on disk is recorded only if it is a refusal.
         boolean early = asked.kind() != wanted.kind() && !Strength.isRefusal(answer.kind());
         return early ? Optional.empty() : Optional.of(answer);
     }

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an instance's answers make of its stored state. It is written only while the record stands at the step that was
- * answered (R6) and nobody else changed the state.
+ * An update of an instance's stored state, derived from its responses. It is applied only if the record is still at the
+ * step of the response (R6) and the instance's state is unchanged.
  *
- * @param recordRevision of the record's key at that step
- * @param instanceRevision of the instance's key before
+ * @param recordRevision the revision of the record's key at that step
+ * @param instanceRevision the expected revision of the instance's key
  */
 public record InstanceWrite(
         String environment,
@@ -43,7 +43,7 @@ public record InstanceWrite(
         return new Operation.Txn(compares, puts, List.of());
     }
 
-    /** Whether it would store the same under the same conditions; when is not looked at. */
+    /** Returns whether both writes store the same state and reason under the same conditions. Ignores the time. */
     boolean saysSameAs(InstanceWrite other) {
         return next.state() == other.next.state()
                 && next.reason().equals(other.next.reason())

@@ -3,8 +3,8 @@ package dev.attune.rollout.agent;
 import dev.attune.model.rollout.Directive;
 
 /**
- * A directive that a subscription is to be sent, after every update up to the directive's revision.
+ * A directive to send to a subscription, after every update up to the directive's revision.
  *
- * @param subscription as the host named it
+ * @param subscription the id that the host assigned
  */
 public record PendingDirective(long subscription, Directive directive) {}

@@ -3,7 +3,7 @@ package dev.attune.rollout.agent;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.record.InstanceState;
 
-/** Orders answers by how far they go along, so that the weakest of several can be taken. */
+/** Orders responses from rejection to agreement, so that the weakest of several can be selected. */
 final class Strength {
     private Strength() {}
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** Keeps a stage supplied with canaries while instances stop, abstain and connect. It sees one rollout at one moment. */
 final class CanaryReplacement {
-    // A bound moves by one to close a vacancy, and must not reach the next place that way.
+    // The cohort's bound moves by one to close a vacancy, and must not reach the next position that way.
     private static final long PLACE_SPACING = 1 << 20;
     // A large stage tolerates the loss of a tenth of its canaries. Otherwise an autoscaler would keep it from ever
     // ending.
@@ -44,7 +44,9 @@ final class CanaryReplacement {
         return enrolNewcomers().or(this::restartStage).or(this::deferAbstainers);
     }
 
-    /** Makes targets of the instances that have connected since the rollout began. They are the last to become canaries. */
+    /**
+     * Adds the instances that have connected since the rollout began as targets. They are the last to become canaries.
+     */
     private Optional<Transition> enrolNewcomers() {
         if (!input.rules().dropsTargets() || input.concerned().isEmpty()) return Optional.empty();
         long place = Math.max(0, record.at().bound());
@@ -96,7 +98,7 @@ final class CanaryReplacement {
         return dropAbsent().or(() -> Optional.of(Moves.assignCohort(rollout, stage, wanted, why, input.nowMillis())));
     }
 
-    /** Takes the release from the dropped canaries, and gives it to nobody else. */
+    /** Pauses the stage and removes the dropped canaries from its cohort, without replacing them. */
     private Transition pause(StageCohort present, String why) {
         Transition.Move move = Moves.assignCohort(rollout, record.at().stage(), present, why, input.nowMillis());
         RolloutRecord next = move.next();

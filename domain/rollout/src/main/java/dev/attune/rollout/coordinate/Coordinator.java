@@ -28,12 +28,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Moves a rollout on. The host calls {@link #step} on the leader whenever a key of the rollout changes and at a slow
- * tick, carries the transition out, and calls again when it sees its effect. Two leaders that both
- * think they lead cannot do harm: every transaction compares the record (R1).
+ * The state machine that advances a rollout. On the leader, the host calls {@link #step} whenever a key of the rollout
+ * changes, and periodically. It executes the transition, and calls again once it has observed the result. Two nodes
+ * that both consider themselves the leader are harmless, because every transaction compares the record's revision (R1).
  *
- * <p>One call looks at every target once. It costs what the fleet is large, so a host with many answers at once should
- * call it once for all of them.
+ * <p>The cost of a call is proportional to the number of targets, so the host should call it once for a whole batch of
+ * responses.
  */
 public final class Coordinator {
     static final String UNCHECKED = "no instance checked the release";
@@ -42,7 +42,7 @@ public final class Coordinator {
 
     private Coordinator() {}
 
-    /** What is to be done now; nothing while the rollout waits for answers or time, or has ended. */
+    /** Returns the next transition; empty if the rollout is waiting for responses or a timer, or has ended. */
     public static Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
         Phase phase = rollout.record().phase();
         if (phase == Phase.QUEUED) return leaveQueue(rollout, around);
@@ -57,10 +57,10 @@ public final class Coordinator {
     }
 
     /**
-     * The transition that {@code command} asks for.
+     * Returns the transition for an operator's command.
      *
-     * @param nowMillis since 1970, only to be shown
-     * @throws AttuneException {@code FAILED_PRECONDITION} when the rollout does not stand so that it could be done
+     * @param nowMillis epoch milliseconds, for display only
+     * @throws AttuneException {@code FAILED_PRECONDITION} if the rollout's state does not allow the command
      */
     public static Transition command(Rollout rollout, RolloutControl command, long nowMillis) {
         RolloutRecord record = rollout.record();
@@ -135,7 +135,7 @@ public final class Coordinator {
 
             @Override
             public Transition progressive(Strategy.Progressive progressive) {
-                // A release that one instance rejects is not worth the restart of another.
+                // Vote first, so that no instance is restarted for a release that another one rejects.
                 if (record.plan().restarts().isRequested()) return Moves.advance(rollout, Phase.CAN_COMMIT, now);
                 return new StageSequence(rollout, progressive, around).enterNext();
             }
@@ -174,7 +174,7 @@ public final class Coordinator {
         return mark(rollout, silent);
     }
 
-    /** Returns the progress of a silent target. */
+    /** Returns the progress of an unresponsive target. */
     private static InstanceProgress giveUp(
             RolloutRecord record,
             CoordinatorInput around,

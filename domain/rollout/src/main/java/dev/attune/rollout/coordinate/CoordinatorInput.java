@@ -13,16 +13,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The coordinator's input besides the rollout's own keys.
  *
- * @param concerned connected instances that read one of the files; in {@code STAGE}, only the {@link FleetCensus.Poll#findNewcomers newcomers}
+ * @param concerned connected instances that read one of the files; in {@code STAGE}, only the {@link
+ *     FleetCensus.Poll#findNewcomers newcomers}
  * @param absentMillis for each target without a connection: for how long, as {@link Presence} counts it; {@link
- *     Presence#RESTLESS} for one that comes and goes
- * @param elapsedMillis since the leader first saw the record's present step, by a clock that never goes back (R7)
- * @param nowMillis since 1970, only to be shown
- * @param files where the rollout's files stand; looked at in {@code QUEUED} only
+ *     Presence#RESTLESS} for one that keeps reconnecting
+ * @param elapsedMillis since the leader first saw the record's current step, on a monotonic clock (R7)
+ * @param nowMillis epoch milliseconds, for display only
+ * @param files the pointers of the rollout's files; used in {@code QUEUED} only
  * @param waits see {@link dev.attune.rollout.record.ActiveRollouts#waits}
- * @param verdict what the judge says last, if anything
+ * @param verdict the latest verdict of the guards; null if there is none
  * @param restartMillis for each restarting target: for how long, as {@link Presence} counts it
- * @param votedMillis since every application has given its first vote in a checked rollout, as {@link Presence} counts it
+ * @param votedMillis since every application has given its first vote in a checked rollout, as {@link Presence} counts
+ *     it
  */
 public record CoordinatorInput(
         SortedSet<InstanceRef> concerned,

@@ -55,9 +55,10 @@ public final class FleetCensus {
         }
 
         /**
-         * Returns the instances that are no targets of a rollout, or were dropped and have connected again.
+         * Returns the instances that are not targets of a rollout, or were dropped and have connected again.
          *
-         * @param revision the store revision at which the poll began. A target that was dropped later may have been listed before it stopped
+         * @param revision the store revision at which the poll began. A target that was dropped later may have been
+         *     listed before it stopped
          */
         public SortedSet<InstanceRef> findNewcomers(Rollout rollout, long revision) {
             TreeSet<InstanceRef> newcomers = new TreeSet<>();
@@ -70,7 +71,7 @@ public final class FleetCensus {
         }
     }
 
-    /** Takes a poll, and returns the instances that count as connected. */
+    /** Records a poll, and returns the instances that count as connected. */
     public Set<InstanceRef> update(Poll poll) {
         lastKnown.keySet().retainAll(poll.pending);
         poll.responses.forEach(lastKnown::putIfAbsent);

@@ -4,8 +4,8 @@ import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 
 /**
- * A change of what is stored of one target.
+ * An update of one target's stored progress.
  *
- * @param expectedRevision of its key now; 0 when it does not exist yet
+ * @param expectedRevision the current revision of its key; 0 if the key does not exist yet
  */
 public record InstanceChange(InstanceRef instance, InstanceProgress next, long expectedRevision) {}

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Moves {
     private Moves() {}
 
-    /** Returns the move to a phase in which the files stay as they are. It holds only if no target has changed. */
+    /** Returns the move to a phase in which the files stay as they are. It succeeds only if no target has changed. */
     static Transition advance(Rollout rollout, Phase phase, long now) {
         return new Transition.Move(counted(rollout).movedTo(phase, "", now), List.of(), true);
     }

@@ -5,19 +5,19 @@ import dev.attune.rollout.record.InstanceRef;
 import java.util.List;
 
 /**
- * What becomes of a file's pointer. The host turns it into operations that are carried out with the rollout's record or
- * not at all; when the pointer does not stand {@code from} here, the transition is not carried out.
+ * An update of a file's pointer. The host applies it atomically with the rollout's record. If the pointer's state
+ * differs from {@code from}, the whole transition fails.
  *
- * @param from where it must stand
- * @param stable release that becomes current; 0 for none
- * @param rollout that holds the file from now on; 0 for none
- * @param cohortRelease what {@code cohort} gets instead, by a rule before all others, 0 for no file; {@link #NO_COHORT}
- *     for no such rule
- * @param cohort instances in order of their names; empty without a rule
+ * @param from the expected state
+ * @param stable the release that becomes current; 0 for none
+ * @param rollout the rollout that locks the file afterwards; 0 for none
+ * @param cohortRelease the release that {@code cohort} gets instead, which takes precedence over all other rules; 0 for
+ *     no file; {@link #NO_COHORT} if there is no cohort
+ * @param cohort the instances, sorted by name; empty with {@link #NO_COHORT}
  */
 public record PointerMove(
         FilePointerState from, long stable, long rollout, long cohortRelease, List<InstanceRef> cohort) {
-    /** Everyone gets the same. */
+    /** The value of {@code cohortRelease} when there is no cohort. */
     public static final long NO_COHORT = -1;
 
     public PointerMove {
@@ -30,7 +30,7 @@ public record PointerMove(
             throw new IllegalArgumentException("cohort: " + cohort.size() + " (expected: empty without a release)");
     }
 
-    /** A move by which everyone gets the same release. */
+    /** Returns a move without a cohort. */
     public static PointerMove ofAll(FilePointerState from, long stable, long rollout) {
         return new PointerMove(from, stable, rollout, NO_COHORT, List.of());
     }

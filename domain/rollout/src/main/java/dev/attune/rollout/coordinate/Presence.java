@@ -8,16 +8,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Counts for how long instances have had no connection, how often they came back, and for how long a rollout has stood
- * where it stands, all from when this leader first saw it (R7). Lives as long as its host leads. One thread.
+ * Tracks how long instances have been disconnected, how often they reconnected, and how long a rollout has been at its
+ * current step. All times start at this leader's first observation (R7), and are discarded when the leader changes. Not
+ * thread-safe.
  */
 public final class Presence {
-    /** Stands for how long an instance is absent that does not stay: it came back {@link #RETURNS_MAX} times in a step. */
+    /** The absence reported for a flapping instance: one that reconnected {@link #RETURNS_MAX} times in a step. */
     public static final long RESTLESS = Long.MAX_VALUE;
 
     /**
-     * How often an instance may come back in a step. An instance moves when its member of the cluster stops, so a rolling
-     * restart of five members is not taken for a release that kills instances.
+     * The number of reconnects in one step at which an instance counts as flapping. An instance reconnects when its
+     * node stops, so the limit is high enough that a rolling restart of five nodes is not mistaken for a release that
+     * crashes instances.
      */
     public static final int RETURNS_MAX = 6;
 
@@ -30,9 +32,9 @@ public final class Presence {
     private boolean voted;
 
     /**
-     * Notes who is connected.
+     * Records which targets are connected.
      *
-     * @param clockMillis of a clock that never goes back
+     * @param clockMillis the time on a monotonic clock
      */
     public void observe(long clockMillis, Iterable<InstanceRef> targets, Set<InstanceRef> connected) {
         for (InstanceRef each : targets) {
@@ -42,7 +44,7 @@ public final class Presence {
         }
     }
 
-    /** For how long each target that is not connected has been so; {@link #RESTLESS} for one that does not stay. */
+    /** Returns how long each disconnected target has been absent; {@link #RESTLESS} for a flapping one. */
     public Map<InstanceRef, Long> absentMillis(long clockMillis) {
         TreeMap<InstanceRef, Long> absent = new TreeMap<>();
         absentSince.forEach((instance, since) -> absent.put(instance, clockMillis - since));
@@ -52,7 +54,7 @@ public final class Presence {
         return absent;
     }
 
-    /** How long the record has been seen at {@code present}; a step seen for the first time begins now. */
+    /** Returns how long the record has been at step {@code present}. A new step starts the timer again. */
     public long elapsedMillis(long clockMillis, long present) {
         if (step != present) {
             step = present;

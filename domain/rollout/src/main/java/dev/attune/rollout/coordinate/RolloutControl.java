@@ -1,25 +1,25 @@
 package dev.attune.rollout.coordinate;
 
 /**
- * What someone asks of a running rollout.
+ * An operator's command for a running rollout.
  *
- * @param author who asks
- * @param reason why, in their words; may be empty
+ * @param author who issued the command
+ * @param reason the author's explanation; may be empty
  */
 public record RolloutControl(Kind kind, String author, String reason) {
-    /** What may be asked. */
+    /** The available commands. */
     public enum Kind {
-        /** A queued or progressive rollout goes no further; it still goes back by itself. */
+        /** Stops a queued or progressive rollout from advancing. It can still roll back automatically. */
         PAUSE,
-        /** It goes on. */
+        /** Continues a paused rollout. */
         RESUME,
-        /** The next stage begins, whatever the present one waits for. */
+        /** Starts the next stage without waiting for the current one to pass. */
         PROMOTE,
-        /** It ends without the new releases. */
+        /** Ends the rollout and retains or restores the previous releases. */
         ABORT
     }
 
-    /** For the record's reason: {@code word by author: reason}. */
+    /** Returns the reason to store in the record: {@code word by author: reason}. */
     String because(String word) {
         return word + " by " + author + (reason.isEmpty() ? "" : ": " + reason);
     }

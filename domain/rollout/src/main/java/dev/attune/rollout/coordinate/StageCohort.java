@@ -13,11 +13,15 @@ import java.util.TreeMap;
 /**
  * The instances that have the new release in a stage.
  *
- * @param bound no member has a larger place, and no other target a smaller or equal one; -1 before anybody had the release
- * @param members in order of their names
+ * @param bound the highest position in {@link CohortOrder} that belongs to the cohort; -1 until an instance has had the
+ *     release
+ * @param members sorted by name
  */
 record StageCohort(long bound, List<InstanceRef> members) {
-    /** Returns the first remaining targets by their places: as many as the stage allows (R5), and all that have the release. */
+    /**
+     * Returns the first remaining targets in cohort order: as many as the stage allows (R5), and all that have the
+     * release.
+     */
     static StageCohort of(Rollout rollout, Strategy.Progressive plan, int stage) {
         Map<InstanceRef, Long> remaining = findPlaces(rollout);
         long[] places = remaining.values().stream()
@@ -26,7 +30,7 @@ record StageCohort(long bound, List<InstanceRef> members) {
                 .sorted()
                 .toArray();
         int count = Math.min(plan.limit(stage, remaining.size()), places.length);
-        // Should two share a place, the bound takes in either both or none of them.
+        // Targets with the same position are included or excluded together.
         while (count > 0 && count < places.length && places[count - 1] == places[count]) count--;
         return upTo(rollout, remaining, count == 0 ? -1 : places[count - 1]);
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The stages of one rollout at one moment. It decides when a stage has passed, and when nobody can tell. */
+/** The stages of one rollout at one moment. It decides when a stage has passed, and when it is inconclusive. */
 final class StageSequence {
     private final Rollout rollout;
     private final RolloutRecord record;

@@ -11,18 +11,18 @@ import dev.attune.rollout.record.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the coordinator does next, in transactions that change nothing when the record was moved meanwhile. */
+/** The coordinator's next action. Its transactions have no effect if the record was modified concurrently. */
 public sealed interface Transition {
-    /** Most targets that are changed in one transaction. */
+    /** The maximum number of targets that one transaction changes. */
     int CHANGES_MAX = 100;
 
-    /** Most targets that are changed by one {@link Mark}. */
+    /** The maximum number of targets that one {@link Mark} changes. */
     int MARKED_MAX = 10_000;
 
     /**
-     * The record stays where it stands; targets are written down or counted as lost. Each target's change stands for
-     * itself, so many of them are as many transactions as the host likes, side by side and in any order; what was not
-     * carried out of them the coordinator says again.
+     * Adds or updates targets without changing the record. The changes are independent, so the host may split them into
+     * any number of transactions and run those concurrently, in any order. The coordinator returns unapplied changes
+     * again.
      *
      * @param changes at most {@link #MARKED_MAX}
      */
@@ -34,8 +34,8 @@ public sealed interface Transition {
         }
 
         /**
-         * The transactions, each with at most {@code most} changes; one succeeds only if nothing that it rests on has
-         * changed.
+         * Returns the transactions, each with at most {@code most} changes. One succeeds only if the record and the
+         * targets that it changes are unmodified.
          *
          * @param most 1 to {@link #CHANGES_MAX}
          */
@@ -63,10 +63,10 @@ public sealed interface Transition {
     }
 
     /**
-     * The record moves one step on.
+     * Replaces the record, usually with that of the next step.
      *
-     * @param pointers what becomes of the files' pointers in the same transaction; empty for nothing
-     * @param exact whether no target may have changed since it was looked at
+     * @param pointers the updates of the files' pointers in the same transaction; may be empty
+     * @param exact whether the move fails if any target has changed since it was read
      */
     record Move(RolloutRecord next, List<PointerMove> pointers, boolean exact) implements Transition {
         public Move {
@@ -74,9 +74,9 @@ public sealed interface Transition {
         }
 
         /**
-         * The transaction; it succeeds only if nothing that it rests on has changed.
+         * Returns the transaction. It succeeds only if the state that it depends on is unchanged.
          *
-         * @param pointerParts the moves of the pointers, each compared with what it was made from
+         * @param pointerParts the pointer updates, each with compares on the state that it was planned from
          */
         public Operation.Txn txn(Rollout rollout, List<Part> pointerParts) {
             RolloutRecord record = rollout.record();

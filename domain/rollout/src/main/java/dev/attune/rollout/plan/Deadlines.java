@@ -1,18 +1,18 @@
 package dev.attune.rollout.plan;
 
 /**
- * How long each phase may take, in milliseconds, counted by the leader from when it first saw the phase (R7).
+ * The timeout of each phase in milliseconds, measured from when the leader first saw the phase (R7).
  *
- * @param prepareMillis for the votes
- * @param stageMillis for holding the value durably
- * @param applyMillis for having it in force
- * @param undoMillis for forgetting it, or for having the former value in force again
+ * @param prepareMillis for voting
+ * @param stageMillis for storing the value durably
+ * @param applyMillis for applying it
+ * @param undoMillis for discarding it, or for restoring the previous value
  */
 public record Deadlines(long prepareMillis, long stageMillis, long applyMillis, long undoMillis) {
-    /** Longest time of a phase: a week. */
+    /** The maximum timeout of a phase: one week. */
     public static final long MILLIS_MAX = 7L * 24 * 3600 * 1000;
 
-    /** Half a minute each. */
+    /** 30 seconds for each phase. */
     public static final Deadlines DEFAULT = new Deadlines(30_000, 30_000, 30_000, 30_000);
 
     public Deadlines {

@@ -3,7 +3,7 @@ package dev.attune.rollout.plan;
 import dev.attune.model.config.Coordinate;
 
 /**
- * A file that a rollout moves.
+ * The change of one file's release in a rollout.
  *
  * @param before the release that was current when the rollout began; 0 for none
  * @param after the release that becomes current; 0 when the file is deleted

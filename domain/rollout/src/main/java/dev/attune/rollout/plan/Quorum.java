@@ -1,12 +1,12 @@
 package dev.attune.rollout.plan;
 
 /**
- * How many of the targeted instances must go along.
+ * The share of the targets that must agree.
  *
- * @param basisPoints share of ten thousand, 1..10000; {@link #ALL} is everyone
+ * @param basisPoints the share in hundredths of a percent, 1..10000; see also {@link #ALL}
  */
 public record Quorum(int basisPoints) {
-    /** Everyone: one that refuses, fails or is lost turns the rollout round. */
+    /** Requires all targets. A single one that rejects, fails or is lost fails the rollout. */
     public static final Quorum ALL = new Quorum(10_000);
 
     public Quorum {
@@ -14,14 +14,14 @@ public record Quorum(int basisPoints) {
             throw new IllegalArgumentException("basisPoints: " + basisPoints + " (expected: 1..10000)");
     }
 
-    /** At least {@code percent} of a hundred. */
+    /** Returns a quorum of {@code percent} percent. */
     public static Quorum percent(int percent) {
         if (percent < 1 || percent > 100)
             throw new IllegalArgumentException("percent: " + percent + " (expected: 1..100)");
         return new Quorum(percent * 100);
     }
 
-    /** How many of {@code targets} are enough, rounded up. */
+    /** Returns how many of {@code targets} must agree, rounded up. */
     public int needed(int targets) {
         return (int) (((long) targets * basisPoints + 9_999) / 10_000);
     }
@@ -31,7 +31,7 @@ public record Quorum(int basisPoints) {
         return yes >= needed(targets);
     }
 
-    /** Whether it can still be reached when {@code no} of {@code targets} do not go along. */
+    /** Returns whether the quorum can still be reached if {@code no} of {@code targets} do not agree. */
     public boolean isReachable(int no, int targets) {
         return targets - no >= needed(targets);
     }

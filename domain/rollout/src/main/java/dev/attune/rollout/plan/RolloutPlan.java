@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * What a rollout is to do.
+ * The files, strategy and settings of a rollout.
  *
- * @param files of one environment, moved as one
- * @param author who asked for it
- * @param webhook where its end is told; empty for nowhere
- * @param lostAfterMillis how long an instance may be without connection before it counts as lost
- * @param change id of the change whose edits these files are; empty for none
+ * @param files files of one environment, which are switched atomically
+ * @param author who requested the rollout
+ * @param webhook the URL to notify when it ends; empty for none
+ * @param lostAfterMillis how long an instance may be disconnected before it counts as lost
+ * @param change the id of the change that these files belong to; empty for none
  */
 public record RolloutPlan(
         List<FileMove> files,
@@ -22,22 +22,22 @@ public record RolloutPlan(
         long lostAfterMillis,
         String change,
         RestartPlan restarts) {
-    /** Most files of one rollout: as many as a change has. */
+    /** The maximum number of files in a rollout, which is also the limit for a change. */
     public static final int FILES_MAX = 10_000;
 
-    /** Longest author, in characters. */
+    /** The maximum length of the author, in characters. */
     public static final int AUTHOR_MAX = 256;
 
-    /** Longest message, in characters. */
+    /** The maximum length of the message, in characters. */
     public static final int MESSAGE_MAX = 4096;
 
-    /** Longest address of a webhook, in characters. */
+    /** The maximum length of the webhook URL, in characters. */
     public static final int WEBHOOK_MAX = 2048;
 
-    /** Longest id of a change, in characters. */
+    /** The maximum length of a change id, in characters. */
     public static final int CHANGE_MAX = 128;
 
-    /** A plan of files that are of no change. */
+    /** Creates a plan whose files do not belong to a change. */
     public RolloutPlan(
             List<FileMove> files,
             Strategy strategy,
@@ -81,12 +81,11 @@ public record RolloutPlan(
         Deadlines.requireMillis("lostAfterMillis", 1, lostAfterMillis);
     }
 
-    /** The environment that all files lie in. */
+    /** Returns the environment of all the files. */
     public String environment() {
         return files.get(0).file().environment();
     }
 
-    /** This plan over {@code moved} files. */
     public RolloutPlan withFiles(List<FileMove> moved) {
         return new RolloutPlan(moved, strategy, author, message, webhook, lostAfterMillis, change, restarts);
     }

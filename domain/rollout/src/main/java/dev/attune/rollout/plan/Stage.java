@@ -1,13 +1,13 @@
 package dev.attune.rollout.plan;
 
 /**
- * One stage of a progressive rollout. Its cohort is the first of the targets in the order of their places, so
- * that a later stage keeps everyone an earlier one had.
+ * One stage of a progressive rollout. Its cohort is a prefix of the targets in cohort order, so a later stage includes
+ * the instances of all earlier ones.
  *
- * @param count how many instances; 0 when a share is given
- * @param basisPoints which share of ten thousand of the targets; 0 when a count is given
- * @param minimumMillis how long it lasts at the least
- * @param judged whether it ends only when a judge says so
+ * @param count the number of instances; 0 if a share is given
+ * @param basisPoints the share of the targets in hundredths of a percent; 0 if a count is given
+ * @param minimumMillis the minimum duration
+ * @param judged whether the stage needs a passing verdict to advance
  */
 public record Stage(int count, int basisPoints, long minimumMillis, boolean judged) {
     private static final int COUNT_MAX = 1_000_000;
@@ -26,12 +26,15 @@ public record Stage(int count, int basisPoints, long minimumMillis, boolean judg
         return new Stage(count, 0, minimumMillis, judged);
     }
 
-    /** A stage of {@code percent} of a hundred instances. */
+    /** Returns a stage of {@code percent} percent of the targets. */
     public static Stage percent(int percent, long minimumMillis, boolean judged) {
         return new Stage(0, percent * 100, minimumMillis, judged);
     }
 
-    /** Most instances of {@code targets} that have the new release in this stage: a share is rounded down, to 1 at least. */
+    /**
+     * Returns the maximum number of {@code targets} that have the new release in this stage. A share is rounded down,
+     * but not below 1.
+     */
     public int limit(int targets) {
         if (count > 0) return Math.min(count, targets);
         return Math.min(targets, (int) Math.max(1, (long) targets * basisPoints / 10_000));

@@ -17,16 +17,16 @@ public sealed interface Strategy {
         R checked(Checked checked);
     }
 
-    /** How long the instances have to go back. */
+    /** Returns how long the instances have to roll back. */
     long undoMillis();
 
-    /** How long the instances have to report that the release is in force once it is everyone's. */
+    /** Returns how long the instances have to report that they applied the release after the switch. */
     long applyMillis();
 
     /**
      * All at once or not at all: three-phase commit.
      *
-     * @param quorum how many must go along at each phase
+     * @param quorum the share of the targets that must agree in each phase
      */
     record Atomic(Quorum quorum, Deadlines deadlines) implements Strategy {
         @Override
@@ -46,14 +46,15 @@ public sealed interface Strategy {
     }
 
     /**
-     * Stage by stage.
+     * Delivers the release in stages.
      *
-     * @param stages one after the other; a cohort never shrinks, and after the last stage the release is everyone's
-     * @param tolerance how many may go wrong
+     * @param stages in order; a stage never has a lower limit than an earlier one, and after the last stage all
+     *     instances get the release
+     * @param tolerance how many instances may fail
      * @param applyMillis how long a stage's cohort has to report
-     * @param verdictMillis how long a judge has after everything else is well
-     * @param undecided what follows when it could not tell by then
-     * @param undoMillis how long the way back may take
+     * @param verdictMillis how long to wait for a verdict after the stage's minimum duration
+     * @param undecided the action if there is no verdict by then
+     * @param undoMillis the timeout of a rollback
      */
     record Progressive(
             List<Stage> stages,
@@ -63,18 +64,18 @@ public sealed interface Strategy {
             Undecided undecided,
             long undoMillis)
             implements Strategy {
-        /** Most stages. */
+        /** The maximum number of stages. */
         public static final int STAGES_MAX = 32;
 
-        /** What follows when a judge cannot tell in time. */
+        /** The action when a stage has no verdict in time. */
         public enum Undecided {
-            /** The rollout is paused: someone has to look. */
+            /** Pauses the rollout, so that an operator decides. */
             PAUSE,
-            /** It goes back. */
+            /** Rolls back. */
             UNDO
         }
 
-        /** One that is paused when a judge cannot tell. */
+        /** Creates a strategy that pauses when a stage has no verdict in time. */
         public Progressive(
                 List<Stage> stages, Tolerance tolerance, long applyMillis, long verdictMillis, long undoMillis) {
             this(stages, tolerance, applyMillis, verdictMillis, Undecided.PAUSE, undoMillis);
@@ -89,7 +90,10 @@ public sealed interface Strategy {
             Deadlines.requireMillis("undoMillis", 1, undoMillis);
         }
 
-        /** Most instances of {@code targets} that have the release in stage {@code index}: never fewer than before it. */
+        /**
+         * Returns the maximum number of {@code targets} that have the release in stage {@code index}. It is never lower
+         * than for an earlier stage.
+         */
         public int limit(int index, int targets) {
             int most = 0;
             for (Stage each : stages.subList(0, index + 1)) most = Math.max(most, each.limit(targets));
@@ -103,10 +107,11 @@ public sealed interface Strategy {
     }
 
     /**
-     * Everyone at once, as without a rollout; what the instances say is counted, and turns nothing round.
+     * Delivers to all instances at once, without a vote. Their responses are recorded, but cause no rollback unless an
+     * instance fails after a restart.
      *
-     * @param applyMillis how long they have to say it
-     * @param undoMillis how long the way back may take when someone aborts it
+     * @param applyMillis how long the instances have to respond
+     * @param undoMillis the timeout of the rollback after an abort
      */
     record Immediate(long applyMillis, long undoMillis) implements Strategy {
         public Immediate {
@@ -149,13 +154,13 @@ public sealed interface Strategy {
     }
 
     /**
-     * How many instances of a progressive rollout may go wrong before it goes back by itself.
+     * How many instances of a progressive rollout may fail before it rolls back automatically.
      *
-     * @param lostMax most that may be lost
-     * @param refusedMax most that may reject it or fail
+     * @param lostMax the maximum number of lost instances
+     * @param refusedMax the maximum number that reject the release or fail to apply it
      */
     record Tolerance(int lostMax, int refusedMax) {
-        /** Nobody. */
+        /** Tolerates no failure. */
         public static final Tolerance NONE = new Tolerance(0, 0);
 
         public Tolerance {

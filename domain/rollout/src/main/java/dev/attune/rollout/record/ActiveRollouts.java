@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rollouts that have not ended, kept current by a watch of {@link RolloutKeys#all}; empty when none runs. At start it is
- * handed each key that is present, a record before its targets; then every change, in order. One thread.
+ * The rollouts that have not ended, kept current by a watch of {@link RolloutKeys#all}. At startup, pass in each
+ * existing key, a record before its targets, and then every change in order. Not thread-safe.
  */
 public final class ActiveRollouts {
     private final TreeMap<RolloutId, Rollout> active = new TreeMap<>();
@@ -24,7 +24,7 @@ public final class ActiveRollouts {
     private final Map<RolloutId, Map<InstanceRef, Target>> targetIndex = new LinkedHashMap<>();
     private long revision;
 
-    /** Each of them; the targets change with the keys, so whoever keeps one keeps a {@link Rollout#copy}. */
+    /** Returns all active rollouts. Their targets are updated in place, so use {@link Rollout#copy} to retain one. */
     public SortedMap<RolloutId, Rollout> all() {
         return Collections.unmodifiableSortedMap(active);
     }
@@ -33,7 +33,7 @@ public final class ActiveRollouts {
         return active.isEmpty();
     }
 
-    /** The rollout; null when it has ended, or is not there. */
+    /** Returns the rollout; null if it has ended or does not exist. */
     public @Nullable Rollout find(RolloutId id) {
         return active.get(id);
     }
@@ -43,17 +43,17 @@ public final class ActiveRollouts {
         return targetIndex.getOrDefault(id, Map.of()).get(instance);
     }
 
-    /** What a judge said of it last; null for nothing. */
+    /** Returns the latest verdict on a rollout; null if there is none. */
     public @Nullable VerdictRecord verdict(RolloutId id) {
         return verdicts.get(id);
     }
 
-    /** Up to where every change has been handed in. */
+    /** Returns the revision up to which all changes have been applied. */
     public long revision() {
         return revision;
     }
 
-    /** There was no other change up to {@code to}. */
+    /** Records that there was no further change up to revision {@code to}. */
     public void advance(long to) {
         revision = Math.max(revision, to);
     }
@@ -66,9 +66,9 @@ public final class ActiveRollouts {
     }
 
     /**
-     * A key changed.
+     * Applies the change of a key.
      *
-     * @return what it is about; nothing for a key that is not of rollouts
+     * @return the parsed key; empty unless it is a rollout's record, target or verdict
      */
     public Optional<RolloutKeys.Address> changed(Event event) {
         KeyValue stored = event.keyValue();

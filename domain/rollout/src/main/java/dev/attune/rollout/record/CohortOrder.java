@@ -4,13 +4,13 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Digests;
 
 /**
- * The order in which the targets of a rollout are taken into cohorts: by a hash of rollout and instance, so that every
- * rollout starts with other instances and nobody has to store the order.
+ * The order in which a rollout's targets join its cohorts. It is a hash of rollout and instance, so each rollout starts
+ * with different instances and the order need not be stored.
  */
 public final class CohortOrder {
     private CohortOrder() {}
 
-    /** Returns the place of a target, which is its hash unless the rollout has assigned another one. */
+    /** Returns the position of a target, which is its hash unless the rollout has assigned another one. */
     public static long of(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
         long assigned = progress.placement().place();
         return assigned == TargetPlacement.BY_HASH ? of(record.environment(), record.number(), instance) : assigned;

@@ -4,12 +4,12 @@ import dev.attune.model.rollout.Answer;
 import java.util.Optional;
 
 /**
- * What is stored of one targeted instance.
+ * The stored progress of one target.
  *
- * @param reason the cause of a refusal or an abstention, or the keys of an applied release that are not in effect; retained after a
- *     rollback; otherwise empty
- * @param step of the record at which the state was written
- * @param timeMillis when, in milliseconds since 1970, by the clock of who wrote it; only shown
+ * @param reason the cause of a refusal or an abstention, or the keys of an applied release that are not in effect;
+ *     retained after a rollback; otherwise empty
+ * @param step the record's step at which the state was written
+ * @param timeMillis the time of the write in epoch milliseconds, on the writer's clock; for display only
  * @param restarted whether the rollout has told the instance to restart
  * @param dropped whether the rollout goes on without this {@code LOST} instance, as after an orderly stop
  */

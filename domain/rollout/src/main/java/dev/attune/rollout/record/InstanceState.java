@@ -1,20 +1,20 @@
 package dev.attune.rollout.record;
 
-/** What is known of a targeted instance. Wire-stable: the ordinal is the wire number. */
+/** The state of a target in a rollout. Wire-stable: the ordinal is the wire number. */
 public enum InstanceState {
-    /** Targeted; has not answered yet. */
+    /** Is a target, and has not responded yet. */
     OFFERED,
     /** Voted yes. */
     ACCEPTED,
-    /** Holds the value durably (R3). */
+    /** Has stored the value durably (R3). */
     PREPARED,
-    /** Has it in force. */
+    /** Has applied the release. */
     APPLIED,
-    /** Refused it. */
+    /** Rejected the release. */
     REJECTED,
-    /** Could not do what was asked. */
+    /** Could not execute a directive. */
     FAILED,
-    /** Has the former value in force, and holds nothing. */
+    /** Uses the previous value, and has discarded the new one. */
     REVERTED,
     /** Stopped, had no connection for too long, or did not respond in time. It learns the decision when it returns. */
     LOST,
@@ -23,7 +23,7 @@ public enum InstanceState {
     /** Was told to restart, and has not yet reported that it is ready. */
     RESTARTING;
 
-    /** Whether the instance does not go along. */
+    /** Returns whether the instance rejected the release, failed or is lost. */
     public boolean isRefusal() {
         return this == REJECTED || this == FAILED || this == LOST;
     }

@@ -1,20 +1,20 @@
 package dev.attune.rollout.record;
 
-/** Where a rollout stands. Wire-stable: the ordinal is the wire number. */
+/** The phase of a rollout. Wire-stable: the ordinal is the wire number. */
 public enum Phase {
     /** Waits for another rollout of one of its files. */
     QUEUED,
-    /** Holds its files; the targeted instances are being written down. */
+    /** Has locked its files; the targets are being stored. */
     PENDING,
     /** Every target checks the value and votes. */
     CAN_COMMIT,
-    /** The targets that voted yes hold the value durably. */
+    /** The targets that voted yes store the value durably. */
     PRE_COMMIT,
     /** A stage's cohort has the release, the others do not. */
     STAGE,
-    /** The release is everyone's: the switch is decided. */
+    /** The switch is decided: all instances get the release. */
     DO_COMMIT,
-    /** It will not come: who accepted forgets it. Nobody has used it. */
+    /** The release is cancelled before any instance used it. Instances that accepted it discard it. */
     ABORTING,
     /** The former releases are current again. */
     ROLLING_BACK,
@@ -25,7 +25,7 @@ public enum Phase {
     /** Ended: the former releases are current again. */
     ROLLED_BACK;
 
-    /** Whether it has ended; an ended rollout never moves again. */
+    /** Returns whether the rollout has ended. Its phase then never changes again. */
     public boolean isEnd() {
         return this == COMMITTED || this == ABORTED || this == ROLLED_BACK;
     }
@@ -35,7 +35,7 @@ public enum Phase {
         return isUndo() || this == ABORTED || this == ROLLED_BACK;
     }
 
-    /** Whether it is on its way back. */
+    /** Returns whether an abort or a rollback is in progress. */
     public boolean isUndo() {
         return this == ABORTING || this == ROLLING_BACK;
     }

@@ -4,13 +4,13 @@ import dev.attune.model.rollout.Directive;
 import java.util.Optional;
 
 /**
- * What a rollout asks of a target where it stands. The coordinator waits for whom something is asked; the agent asks
- * it. An instance that is asked nothing has settled.
+ * Determines the directive for a target in the rollout's current state. The agent sends it, and the coordinator waits
+ * for the response. A target without a directive owes no response.
  */
 public final class PhaseDirectives {
     private PhaseDirectives() {}
 
-    /** What is asked of {@code instance} now, if anything. */
+    /** Returns the directive that {@code instance} has to respond to now, if any. */
     public static Optional<Directive.Kind> of(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
         InstanceState state = progress.state();
         if (state == InstanceState.LOST || state == InstanceState.REJECTED || state == InstanceState.REVERTED)
@@ -33,13 +33,13 @@ public final class PhaseDirectives {
                                 && inCohort(record, instance, progress);
                     case DO_COMMIT -> state != InstanceState.APPLIED && state != InstanceState.FAILED;
                     case ABORTING -> state != InstanceState.FAILED;
-                    // One that failed before is asked to go back; one that failed to go back is not asked again.
+                    // A target that failed earlier is asked to revert. One that failed to revert is not asked again.
                     case ROLLING_BACK -> state != InstanceState.FAILED || progress.step() < record.step();
                 };
         return asked ? of(record.phase()) : Optional.empty();
     }
 
-    /** What a phase asks of those who have not answered. */
+    /** Returns a phase's directive for the targets that have not responded. */
     public static Optional<Directive.Kind> of(Phase phase) {
         return switch (phase) {
             case QUEUED, PENDING, COMMITTED, ABORTED, ROLLED_BACK -> Optional.empty();

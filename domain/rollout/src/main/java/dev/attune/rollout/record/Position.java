@@ -1,11 +1,11 @@
 package dev.attune.rollout.record;
 
 /**
- * Where a rollout stands.
+ * The phase, step and stage of a rollout.
  *
- * @param step counts the moves of the record, from 1; what is asked and answered names it (R6)
- * @param stage index of the present or last stage of a progressive rollout, from 0; -1 before the first
- * @param bound in {@link Phase#STAGE}: targets whose {@link CohortOrder place} is at most this are the cohort; else -1
+ * @param step counts the record's transitions, from 1; directives and responses carry it (R6)
+ * @param stage the index of the current or last stage of a progressive rollout, from 0; -1 before the first
+ * @param bound in {@link Phase#STAGE}, the highest {@link CohortOrder position} in the cohort; otherwise -1
  */
 public record Position(Phase phase, long step, int stage, long bound) {
     public Position {

@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A rollout as it is stored.
+ * A stored rollout with its targets.
  *
- * @param recordRevision of the record's key, which guards every transition (R1)
- * @param targets not copied: they must not change while they are looked at
+ * @param recordRevision the revision of the record's key, which every transition compares (R1)
+ * @param targets not copied, so they must not be modified while they are read
  */
 public record Rollout(RolloutRecord record, long recordRevision, SortedMap<InstanceRef, Target> targets) {
     public Rollout {
@@ -53,7 +53,7 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
                                         each.dropped() || !each.placement().equals(TargetPlacement.INITIAL)));
     }
 
-    /** This rollout with targets that no later change reaches. */
+    /** Returns a copy that later changes to the targets do not affect. */
     public Rollout copy() {
         return new Rollout(record, recordRevision, new TreeMap<>(targets));
     }

@@ -2,7 +2,7 @@ package dev.attune.rollout.record;
 
 import java.util.Comparator;
 
-/** Which rollout: numbers count in an environment. */
+/** Identifies a rollout. Numbers are unique within an environment. */
 public record RolloutId(String environment, long number) implements Comparable<RolloutId> {
     private static final Comparator<RolloutId> ORDER =
             Comparator.comparing(RolloutId::environment).thenComparingLong(RolloutId::number);

@@ -7,15 +7,15 @@ import dev.attune.model.kv.SystemKeys;
 import java.util.Optional;
 
 /**
- * Where rollouts lie among the system keys; {@code n} has 19 digits, so that keys sort as numbers:
+ * The system keys of rollouts. {@code n} has 19 digits, so that keys sort as numbers:
  *
  * <pre>
  * rollout/{environment}/count                                  number of the newest rollout
  * rollout/{environment}/record/{n}                             the record
  * rollout/{environment}/instance/{n}/{application}/{id}        one targeted instance
- * rollout/{environment}/verdict/{n}                            what a judge says
- * rollout/{environment}/guards/{n}                             the text of what its judge looks at
- * rollout/{environment}/evidence/{n}/{step}                    what the judge saw last in a step
+ * rollout/{environment}/verdict/{n}                            the latest verdict of the guards
+ * rollout/{environment}/guards/{n}                             the text of the guards
+ * rollout/{environment}/evidence/{n}/{step}                    the guards' last measurements in a step
  * </pre>
  */
 public final class RolloutKeys {
@@ -23,7 +23,7 @@ public final class RolloutKeys {
 
     private RolloutKeys() {}
 
-    /** Holds the number of the newest rollout. */
+    /** Returns the key for the number of the newest rollout. */
     public static Bytes count(String environment) {
         return SystemKeys.of(folder(environment) + "count");
     }
@@ -41,12 +41,12 @@ public final class RolloutKeys {
         return SystemKeys.of(folder(environment) + "verdict/" + digits(number));
     }
 
-    /** Holds the text of the guards by which a rollout is judged. */
+    /** Returns the key for the text of a rollout's guards. */
     public static Bytes guards(String environment, long number) {
         return SystemKeys.of(folder(environment) + "guards/" + digits(number));
     }
 
-    /** Holds what was seen of a stage, as JSON. */
+    /** Returns the key for the guards' measurements in one step, which are stored as JSON. */
     public static Bytes evidence(String environment, long number, long step) {
         return SystemKeys.of(folder(environment) + "evidence/" + digits(number) + "/" + digits(step));
     }
@@ -66,12 +66,12 @@ public final class RolloutKeys {
         return KeyRange.prefix(SystemKeys.of(folder(environment) + "instance/" + digits(number) + "/"));
     }
 
-    /** Everything of every rollout, for watching. */
+    /** Returns the range of all rollout keys, for watching. */
     public static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of(ROOT));
     }
 
-    /** What a key is about; nothing for a key of another layout and for a count. */
+    /** Parses the key of a record, verdict or target. Returns empty for any other key. */
     public static Optional<Address> parse(Bytes key) {
         String[] parts = key.toUtf8().split("/", -1);
         if (parts.length < 4 || !parts[0].equals("\0rollout")) return Optional.empty();
@@ -90,7 +90,7 @@ public final class RolloutKeys {
         }
     }
 
-    /** What a key is about. */
+    /** A parsed rollout key. */
     public sealed interface Address {
         String environment();
 
@@ -103,7 +103,7 @@ public final class RolloutKeys {
         /** A rollout's record. */
         record OfRecord(String environment, long number) implements Address {}
 
-        /** What a judge says of a rollout. */
+        /** A rollout's verdict. */
         record OfVerdict(String environment, long number) implements Address {}
 
         /** One target of a rollout. */

@@ -4,12 +4,12 @@ import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 
 /**
- * The one record of a rollout; it is moved by compare-and-set on its revision, so it has one history (R1).
+ * The record of a rollout. It is updated by compare-and-set on its revision, so its history is linear (R1).
  *
  * @param number 1, 2, 3 … in its environment
- * @param paused whether it goes on by itself only to go back
- * @param reason why it stands where it stands, in a sentence; empty when everything goes as planned
- * @param targets how many instances it targets; 0 until they are written down
+ * @param paused whether the rollout is paused; it can still roll back automatically
+ * @param reason a sentence that explains the current state; empty if everything goes as planned
+ * @param targets the number of targets; 0 until they are stored
  */
 public record RolloutRecord(
         long number,
@@ -19,7 +19,7 @@ public record RolloutRecord(
         String reason,
         int targets,
         RolloutTimestamps times) {
-    /** Longest reason, in characters; a longer one is cut. */
+    /** The maximum length of a reason, in characters. A longer one is truncated. */
     public static final int REASON_MAX = 2000;
 
     public RolloutRecord {
@@ -28,7 +28,10 @@ public record RolloutRecord(
         if (reason.length() > REASON_MAX) reason = reason.substring(0, REASON_MAX);
     }
 
-    /** A new rollout: {@link Phase#PENDING} when its files are taken in the same transaction, else {@link Phase#QUEUED}. */
+    /**
+     * Returns a new record, in {@link Phase#PENDING} if the same transaction locks its files, and otherwise in {@link
+     * Phase#QUEUED}.
+     */
     public static RolloutRecord created(long number, RolloutPlan plan, Phase phase, long nowMillis) {
         if (phase != Phase.QUEUED && phase != Phase.PENDING)
             throw new IllegalArgumentException("phase: " + phase + " (expected: QUEUED or PENDING)");
@@ -59,7 +62,7 @@ public record RolloutRecord(
         return at.step();
     }
 
-    /** This record one step on, in {@code phase}. */
+    /** Returns the record of the next step, in {@code phase}. */
     public RolloutRecord movedTo(Phase phase, String why, long nowMillis) {
         return new RolloutRecord(
                 number,
@@ -71,7 +74,7 @@ public record RolloutRecord(
                 new RolloutTimestamps(times.createdMillis(), nowMillis));
     }
 
-    /** This record one step on, in stage {@code index} with the cohort up to {@code bound}. */
+    /** Returns the record of the next step, in stage {@code index} with the cohort up to {@code bound}. */
     public RolloutRecord movedToStage(int index, long bound, String why, long nowMillis) {
         return new RolloutRecord(
                 number,
@@ -83,13 +86,12 @@ public record RolloutRecord(
                 new RolloutTimestamps(times.createdMillis(), nowMillis));
     }
 
-    /** This record one step on in the same phase, held or going on. */
+    /** Returns the record of the next step in the same phase, paused or resumed. */
     public RolloutRecord withPaused(boolean held, String why) {
         Position next = new Position(at.phase(), step() + 1, at.stage(), at.bound());
         return new RolloutRecord(number, plan, next, held, why, targets, times);
     }
 
-    /** This record with {@code count} targets. */
     public RolloutRecord withTargets(int count) {
         return new RolloutRecord(number, plan, at, paused, reason, count, times);
     }
@@ -102,7 +104,6 @@ public record RolloutRecord(
                 checked.voteMillis(), checked.applyMillis(), checked.undoMillis(), checked.direct())));
     }
 
-    /** This record with another plan. */
     public RolloutRecord withPlan(RolloutPlan changed) {
         return new RolloutRecord(number, changed, at, paused, reason, targets, times);
     }

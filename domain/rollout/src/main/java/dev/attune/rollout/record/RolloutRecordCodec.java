@@ -19,20 +19,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Stored bytes ↔ what is kept of a rollout. Wire-stable; malformed input ends in a {@link MalformedException} before
- * anything of its size is allocated.
+ * Encodes and decodes the stored records of a rollout. Wire-stable. Malformed input throws a {@link MalformedException}
+ * before memory is allocated for a size that it declares.
  */
 public final class RolloutRecordCodec {
     private static final int FORM = 1;
-    /** Of a record whose plan names a change. */
+    /** The format of a record whose plan names a change. */
     private static final int FORM_OF_CHANGE = 2;
 
-    // Of a record with its own restart plan, and of the progress of a restarted instance.
+    // The format of a record with its own restart plan, and of the progress of a restarted instance.
     private static final int FORM_OF_RESTARTS = 3;
 
-    // Of the progress of a dropped instance.
+    // The format of the progress of a dropped instance.
     private static final int FORM_OF_DEPARTURE = 4;
-    // Of the progress of an instance with its own placement.
+    // The format of the progress of an instance with its own placement.
     private static final int FORM_OF_PLACEMENT = 5;
 
     private static final int ATOMIC = 1;

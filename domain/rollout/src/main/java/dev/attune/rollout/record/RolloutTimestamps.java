@@ -1,8 +1,8 @@
 package dev.attune.rollout.record;
 
 /**
- * When a rollout was made and when it came to its phase, in milliseconds since 1970 by the clock of who wrote it. For
- * people and comparisons; no deadline rests on them (R7).
+ * When a rollout was created and when it entered its phase, in epoch milliseconds on the writer's clock. Used for
+ * display and comparisons; no deadline depends on them (R7).
  */
 public record RolloutTimestamps(long createdMillis, long phaseMillis) {
     public RolloutTimestamps {

@@ -3,9 +3,9 @@ package dev.attune.rollout.record;
 import dev.attune.model.kv.KeyValue;
 
 /**
- * A targeted instance as it is stored.
+ * The stored state of a target.
  *
- * @param revision of its key, which guards its next change
+ * @param revision the revision of its key, which its next update compares
  */
 public record Target(InstanceProgress progress, long revision) {
     /** Reads the key of a target. */

@@ -8,10 +8,10 @@ package dev.attune.rollout.record;
  * @param otherStops how often it did so without the release
  */
 public record TargetPlacement(long place, int canaryStops, int otherStops) {
-    /** The place of a target that was connected when the rollout began. */
+    /** The position of a target that was connected when the rollout began. */
     public static final long BY_HASH = -1;
 
-    /** The place of a target that belongs to no stage, and gets the release at the end. */
+    /** The position of a target that belongs to no stage, and gets the release at the end. */
     public static final long LAST = Long.MAX_VALUE;
 
     /** The placement of a target to which nothing has happened. */

@@ -1,13 +1,13 @@
 package dev.attune.rollout.record;
 
 /**
- * What a judge of metrics says of a stage. It counts for the step it names only.
+ * The result of evaluating a stage's guards. It is valid only for its own step.
  *
- * @param score what it rests on; a verdict whose score is no finite number says nothing (R10)
+ * @param score the value that the verdict is based on; if it is not finite, the verdict counts as undecided (R10)
  * @param reason the evidence, in a sentence (R8)
  */
 public record VerdictRecord(long step, Judgement judgement, double score, String reason) {
-    /** What a judge may say. Wire-stable: the ordinal is the wire number. */
+    /** The possible verdicts. Wire-stable: the ordinal is the wire number. */
     public enum Judgement {
         UNDECIDED,
         PASSED,
@@ -19,7 +19,10 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
         if (reason.length() > RolloutRecord.REASON_MAX) reason = reason.substring(0, RolloutRecord.REASON_MAX);
     }
 
-    /** What it says at {@code present}: {@link Judgement#UNDECIDED} when it is of another step or rests on no number. */
+    /**
+     * Returns the verdict for step {@code present}: {@link Judgement#UNDECIDED} if this record is for another step or
+     * its score is not finite.
+     */
     public Judgement at(long present) {
         return step == present && Double.isFinite(score) ? judgement : Judgement.UNDECIDED;
     }

@@ -161,8 +161,8 @@ public final class FleetRules {
     }
 
     /**
-     * Returns whether the files still name a dropped target as a canary. A dropped canary takes the cohort's bound as its place, and
-     * the bound moves when the cohort is next written.
+     * Returns whether the files still name a dropped target as a canary. A dropped canary takes the cohort's bound as
+     * its position, and the bound moves when the cohort is next written.
      */
     public static boolean isVacancy(RolloutRecord record, InstanceProgress progress) {
         return progress.dropped()

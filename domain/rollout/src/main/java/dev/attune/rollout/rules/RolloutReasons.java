@@ -34,7 +34,7 @@ public final class RolloutReasons {
         return instance + phrase + (progress.reason().isEmpty() ? "" : ": " + progress.reason());
     }
 
-    /** Returns the same sentence for a response that no rollout has stored. */
+    /** Returns a sentence like that of {@code describe}, for a response that no rollout has stored. */
     public static String describeObjection(String instance, boolean rejected, String reason) {
         return instance + (rejected ? REJECTED : FAILED) + (reason.isEmpty() ? "" : ": " + reason);
     }

@@ -17,11 +17,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Tokens that an application's programs sign with. An application that has one refuses requests that are not signed.
- * Callable from any thread; never blocks.
+ * The tokens with which an application's clients sign requests. An application that has an access key refuses unsigned
+ * requests. Thread-safe. {@link #keep} blocks, so call it on a worker thread; {@link #signer} is asynchronous.
  */
 public final class AccessKeys {
-    // A sealed value is bound to a place; keys hold in every environment.
+    // An encrypted value is bound to a file address. Access keys are valid in every environment.
     private static final String EVERYWHERE = "all";
     private static final String FILE = "access-key.txt";
 
@@ -36,13 +36,13 @@ public final class AccessKeys {
     }
 
     /**
-     * Lets the application's programs sign with a token that is made for it.
+     * Creates a token and stores it as an access key of the application.
      *
-     * @throws AttuneException {@code FAILED_PRECONDITION} when this node has no key to seal it with; then none is made
+     * @throws AttuneException {@code FAILED_PRECONDITION} if this node has no encryption key; no token is created then
      */
     public TokenService.Created keep(Principal caller, String application, Supplier<TokenService.Created> made) {
         caller.require(Permission.ADMIN);
-        // Nobody would ever know a token that cannot be kept.
+        // Check that encryption works first. Otherwise a token would be created that nobody ever receives.
         secrets.sealed(place(application), "");
         TokenService.Created token = made.get();
         SigningKey key = new SigningKey(application, secrets.sealed(place(application), token.token()));
@@ -52,8 +52,9 @@ public final class AccessKeys {
     }
 
     /**
-     * Completes with who signed a request of the application; empty when it has no keys, so that nobody needs to sign.
-     * Fails with {@code UNAUTHENTICATED} when none of its keys did, or the one that did is no longer valid.
+     * Completes with the principal that signed a request; empty if the application has no access keys, and so needs no
+     * signature. Fails with {@code UNAUTHENTICATED} if none of its keys signed the request, or that key is no longer
+     * valid.
      *
      * @param signed whether the request was signed with this token
      */

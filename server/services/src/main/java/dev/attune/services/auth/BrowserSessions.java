@@ -28,11 +28,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /**
- * Sessions of browsers. A session is the child of a token: it has the token's rights for as long as the token is valid,
- * and for twelve hours at most. A link opens one session within a minute, so that no token has to be typed. The store
- * keeps only the SHA-256 of what opens them.
+ * Browser sessions. A session is derived from a token: it has the token's permissions while the token is valid, for at
+ * most twelve hours. A login link opens one session within a minute, so that nobody has to type a token. Only the
+ * SHA-256 of each secret is stored.
  *
- * <p>Callable from any thread; never blocks.
+ * <p>Thread-safe. {@link #open}, {@link #link}, {@link #follow} and {@link #end} block, so call them on a worker
+ * thread. {@link #caller} is asynchronous.
  */
 public final class BrowserSessions {
     private static final int PER_TOKEN_MAX = 20;
@@ -73,13 +74,13 @@ public final class BrowserSessions {
         }
     }
 
-    /** What the store keeps of a session or link. */
+    /** The stored record of a session or link. */
     record Stored(long expiresMillis) {}
 
     /**
      * A new session or link.
      *
-     * @param secret opens it; nobody else knows it
+     * @param secret the credential, which the server does not store
      */
     public record Opened(String secret, long expiresMillis) {}
 
@@ -93,13 +94,13 @@ public final class BrowserSessions {
         return isSession(caller) ? tokenOf(caller.tokenId()) : caller.tokenId();
     }
 
-    /** Opens a session for who holds a token. */
+    /** Opens a session for a caller that authenticated with a token. */
     public Opened open(Principal caller) {
         requireToken(caller);
         return add(Kind.SESSION, caller, List.of(), List.of(), "session.open");
     }
 
-    /** Makes a link for who holds a token. */
+    /** Creates a login link for a caller that authenticated with a token. */
     public Opened link(Principal caller) {
         requireToken(caller);
         return add(Kind.LINK, caller, List.of(), List.of(), "session.link");
@@ -132,7 +133,10 @@ public final class BrowserSessions {
         reads.run(new Operation.Txn(List.of(), writes, List.of()));
     }
 
-    /** Who uses a session; {@link Principal#ANONYMOUS} when it has ended, as browsers go on sending it. */
+    /**
+     * Completes with a session's principal, or with {@link Principal#ANONYMOUS} if the session has ended, because
+     * browsers keep sending its secret.
+     */
     public CompletableFuture<Principal> caller(String secret) {
         if (!FORM.matcher(secret).matches()) return CompletableFuture.completedFuture(Principal.ANONYMOUS);
         Operation.Range session = Operation.Range.of(KeyRange.key(Kind.SESSION.key(secret)));
@@ -190,7 +194,7 @@ public final class BrowserSessions {
         return new Opened(secret, ends);
     }
 
-    /** What has ended, and the oldest when there are too many. */
+    /** Returns the expired entries, and the oldest ones if a new entry would exceed the limit. */
     private List<KeyValue> surplus(List<KeyValue> known) {
         List<KeyValue> surplus = new ArrayList<>();
         List<KeyValue> valid = new ArrayList<>();
@@ -223,19 +227,19 @@ public final class BrowserSessions {
         return secret.substring(0, secret.indexOf(OF));
     }
 
-    /** Where every session lies. */
+    /** Returns the key range of all sessions. */
     static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of(Kind.SESSION.folder));
     }
 
-    /** What a token's end takes with it. */
+    /** Returns the operations that delete a token's sessions and links. */
     static List<Operation> endOf(String tokenId) {
         return List.of(
                 new Operation.Delete(Kind.SESSION.ofToken(tokenId), false),
                 new Operation.Delete(Kind.LINK.ofToken(tokenId), false));
     }
 
-    /** Names a session by its token and itself, without giving it away. */
+    /** Returns a session's id, which consists of its token's id and a hash prefix, and does not reveal the secret. */
     static String idOfKey(Bytes key) {
         String[] parts = key.toUtf8().split("/", -1);
         return parts[1] + OF + parts[2].substring(0, 16);

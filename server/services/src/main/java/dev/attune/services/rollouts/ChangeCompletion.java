@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the end of a rollout means for the change that it brings; part of the transaction that ends it. */
+/** Updates the change that a rollout delivers, in the transaction that ends the rollout. */
 final class ChangeCompletion {
     private final KeyspaceClient reads;
 
@@ -32,17 +32,20 @@ final class ChangeCompletion {
         this.reads = reads;
     }
 
-    /** The part that the end of this rollout adds; nothing when it has not ended, or brings no change. */
+    /**
+     * Returns the transaction part that updates the change; empty unless the rollout has ended and its change is still
+     * being released.
+     */
     Optional<Transition.Part> ended(RolloutRecord next) {
         String id = next.plan().change();
         if (!next.phase().isEnd() || id.isEmpty()) return Optional.empty();
-        // Whatever this node has: the transaction compares it.
+        // A stale read is enough, because the transaction compares the revision.
         return reads.one(Change.key(next.environment(), id), ReadLevel.STALE).flatMap(stored -> part(next, stored));
     }
 
     /**
-     * Plans what becomes of a change that was released with its write, now that this rollout takes the write over or records its rollback.
-     * The settings of the change wait for the outcome again.
+     * Plans the update of a change that was released with its write, now that this rollout takes the write over or
+     * records its rollback. The settings of the change wait for the outcome again.
      */
     static Optional<Transition.Part> planReopening(StoreView view, RolloutRecord rollout) {
         String id = rollout.plan().change();
@@ -65,7 +68,7 @@ final class ChangeCompletion {
 
     private static Optional<Transition.Part> part(RolloutRecord next, KeyValue stored) {
         Change change = Change.decode(stored.value());
-        // Nothing that became of the change may keep the rollout from its end.
+        // An unexpected state of the change must not prevent the rollout from ending.
         if (change.state() != ChangeState.RELEASING) return Optional.empty();
         Change after = next.phase() == Phase.COMMITTED
                 ? ChangeFlow.released(change, results(next, change))
@@ -83,7 +86,7 @@ final class ChangeCompletion {
         List<Change.Result> results = new ArrayList<>();
         for (ChangeEdit each : change.edits()) {
             FileMove move = moves.get(change.file(record.environment(), each));
-            // What was current already is no move.
+            // An edit whose content was already current has no move.
             results.add(
                     move == null
                             ? new Change.Result(each.base(), each.base())

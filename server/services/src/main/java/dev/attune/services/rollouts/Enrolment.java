@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who is concerned by a rollout: the connected instances that its files reach, also by way of imports. */
+/** Finds the connected instances that a rollout's files affect, directly or through imports. */
 final class Enrolment {
     private final InstanceDirectory directory;
 

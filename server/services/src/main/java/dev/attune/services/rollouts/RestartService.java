@@ -25,7 +25,7 @@ import java.util.List;
 /** Starts rollouts that change no file, and restart the instances that wait for a restart. Blocks. */
 public final class RestartService {
 
-    // The files only say whose rollout it is.
+    // The files only identify the application that the rollout belongs to.
     private static final int FILES_MAX = 20;
 
     private final KeyspaceClient store;

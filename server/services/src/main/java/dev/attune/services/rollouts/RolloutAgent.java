@@ -21,12 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the subscriptions of this node what rollouts want of them, and writes what they answer. Answers that come while
- * a write is under way are the next write; there is no timer. Lane only.
+ * Sends rollout directives to this node's subscriptions, and stores their responses. Responses that arrive while the
+ * maximum number of writes is in progress form the next batch; there is no batching timer. Call only on the lane of
+ * {@link RolloutNode}.
  */
 final class RolloutAgent {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutAgent.class);
-    /** Each write compares a key, and the record once; the store takes 128 compares. */
+    /** A batch needs one compare per write and one for the record. The store allows 128 compares. */
     private static final int BATCH = 100;
 
     private static final int IN_FLIGHT_MAX = 2;
@@ -51,8 +52,8 @@ final class RolloutAgent {
             boolean knowsRestarts) {}
 
     /**
-     * @param later runs a task on the lane after so many milliseconds
-     * @param settle has {@link #settle} called soon
+     * @param later runs a task on the lane after a delay in milliseconds
+     * @param settle schedules a call of {@link #settle}
      */
     RolloutAgent(
             ActiveRollouts rollouts,
@@ -72,7 +73,7 @@ final class RolloutAgent {
         this.meters = meters;
     }
 
-    /** The rollouts are handed in again from the beginning. */
+    /** Resets the agent before the rollouts are reloaded. Retains the subscriptions. */
     void restart() {
         agent = new Agent(rollouts);
         seats.forEach((id, seat) -> agent.subscribed(id, seat.environment, seat.instance, seat.knowsRestarts));
@@ -111,7 +112,7 @@ final class RolloutAgent {
         else meters.refused();
     }
 
-    /** Sends what is due and writes what was answered. */
+    /** Sends the due directives and stores the responses. */
     void settle() {
         for (PendingDirective due : agent.due()) {
             Seated seat = seats.get(due.subscription());
@@ -134,8 +135,7 @@ final class RolloutAgent {
                 .whenComplete((done, failure) -> lane.execute(() -> {
                     inFlight--;
                     if (failure != null) LOG.debug("event=rollout-answers-not-written", failure);
-                    // One that was overtaken takes the others of its batch with it; what is still true is written
-                    // again.
+                    // One conflict fails the whole batch. The writes that are still valid are retried.
                     if (failure != null || !done.succeeded()) again(batch);
                     settle.run();
                 }));

@@ -39,8 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves rollouts on while this node leads: what the {@link Coordinator} says of the {@link ActiveRollouts} is carried
- * out, one transaction of a rollout at a time. It keeps nothing that another leader would need. Lane only.
+ * Advances rollouts while this node is the leader. It executes the {@link Coordinator}'s transitions for the {@link
+ * ActiveRollouts}, one at a time for each rollout. It holds no state that another leader would need. Call only on the
+ * lane of {@link RolloutNode}.
  */
 final class RolloutController {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutController.class);
@@ -61,12 +62,12 @@ final class RolloutController {
     private ClusterRules rules = new ClusterRules(false, false);
 
     /**
-     * What the node lends.
+     * The services that the node provides.
      *
-     * @param monotonicMillis a clock that never goes back
-     * @param settle has {@link #settle} called soon
-     * @param catchUp has the rollouts told up to where the node has got, and {@link #settle} called then
-     * @param ended told of each rollout that this node has ended
+     * @param monotonicMillis a monotonic clock
+     * @param settle schedules a call of {@link #settle}
+     * @param catchUp requests the watch's progress, which updates the rollouts' revision and then calls {@link #settle}
+     * @param ended notified of each rollout that this node has ended
      */
     record Host(
             Executor lane,
@@ -85,13 +86,13 @@ final class RolloutController {
         this.host = host;
     }
 
-    /** A rollout as this leader leads it. */
+    /** This leader's in-memory state for one rollout. */
     private static final class Led {
         final Presence presence = new Presence();
         final FleetCensus census = new FleetCensus();
         long enrolAtMillis = Long.MIN_VALUE;
         boolean busy;
-        // Up to where the rollouts must have been followed before the next step.
+        // The revision that the watch must reach before the next step.
         long awaited;
 
         @Nullable SortedSet<InstanceRef> concerned;
@@ -104,7 +105,7 @@ final class RolloutController {
         // The nodes whose instances are missing from the targets, even if the nodes respond later.
         List<String> omitted = List.of();
 
-        /** Takes a poll, and returns the instances that count as connected. */
+        /** Records a poll, and returns the instances that count as connected. */
         Set<InstanceRef> update(FleetView<FleetCensus.Poll> poll) {
             unreachable = List.copyOf(poll.unreachable().keySet());
             return census.update(poll.value());
@@ -130,12 +131,12 @@ final class RolloutController {
         this.rules = rules;
     }
 
-    /** This node does not lead any more, or is to look at everything anew. */
+    /** Discards the in-memory state, when this node becomes the leader or reloads the rollouts. */
     void forget() {
         led.clear();
     }
 
-    /** Looks at every rollout that is not being moved already. */
+    /** Evaluates every rollout that has no operation in progress. */
     void settle() {
         led.keySet().retainAll(rollouts.all().keySet());
         for (Map.Entry<RolloutId, Rollout> each : rollouts.all().entrySet()) {
@@ -158,7 +159,7 @@ final class RolloutController {
         CoordinatorInput around = around(id, rollout, one);
         one.files = List.of();
         one.newcomers = Collections.emptySortedSet();
-        // The rollout goes on changing while the transaction is being made.
+        // Pass a copy, because the targets keep changing while the transaction is built.
         Coordinator.step(rollout, around)
                 .map(one::annotate)
                 .ifPresent(transition -> carryOut(rollout.copy(), transition, one));
@@ -228,7 +229,7 @@ final class RolloutController {
         RolloutRecord record = rollout.record();
         long now = host.monotonicMillis().getAsLong();
         SortedSet<InstanceRef> concerned = one.concerned;
-        // First, as another step is another count of returns.
+        // Call this first, because a new step resets the reconnect counts.
         long elapsed = one.presence.elapsedMillis(now, record.step());
         Map<InstanceRef, Long> restarting = one.presence.restartMillis(now, rollout);
         return new CoordinatorInput(
@@ -248,7 +249,7 @@ final class RolloutController {
         one.busy = true;
         onWorker(() -> writer.carryOutOrAbort(rollout, transition))
                 .whenComplete((done, failure) -> onLane(one, failure, () -> {
-                    // Also what was refused is looked at again only with what was in its way.
+                    // After a conflict, too, the next step waits until the watch has delivered the conflicting change.
                     one.awaited = done.revision();
                     if (!done.succeeded()) return;
                     if (transition instanceof Transition.Move move
@@ -266,7 +267,7 @@ final class RolloutController {
             one.busy = false;
             if (failure == null) then.run();
             else logFailure(failure);
-            // What failed is looked at again at the next tick; what was done is seen by the watch.
+            // A failed step is retried at the next tick. The watch reports a successful one.
             if (failure != null) return;
             if (rollouts.revision() < one.awaited) host.catchUp().run();
             else host.settle().run();
@@ -282,7 +283,7 @@ final class RolloutController {
         else LOG.warn("event=rollout-not-moved", cause);
     }
 
-    /** Looks who is connected, for the rollouts of each environment; to be called about once a second. */
+    /** Polls the connected instances of each environment that has a rollout. Call it about once a second. */
     void observe() {
         SortedSet<String> environments = new TreeSet<>();
         for (RolloutId each : rollouts.all().keySet()) environments.add(each.environment());

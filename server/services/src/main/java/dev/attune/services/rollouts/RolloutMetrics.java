@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
-/** What a node counts of rollouts. Safe to share between threads. */
+/** A node's rollout metrics. Thread-safe. */
 public final class RolloutMetrics {
     private final Map<Phase, AtomicLong> moves = new EnumMap<>(Phase.class);
     private final AtomicLong answers = new AtomicLong();
@@ -40,17 +40,17 @@ public final class RolloutMetrics {
         return running;
     }
 
-    /** Answers of instances that were taken. */
+    /** Returns the number of accepted responses from instances. */
     public long answers() {
         return answers.get();
     }
 
-    /** Answers that were not to what was asked last. */
+    /** Returns the number of responses that did not match the last directive. */
     public long refusedAnswers() {
         return refused.get();
     }
 
-    /** How often this node moved a rollout to each phase, by the phase's word. */
+    /** Reports how often this node moved a rollout to each phase, by the phase's lowercase name. */
     public void moves(BiConsumer<String, Long> each) {
         moves.forEach((phase, count) -> each.accept(phase.name().toLowerCase(Locale.ROOT), count.get()));
     }

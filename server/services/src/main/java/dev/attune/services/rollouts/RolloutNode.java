@@ -51,10 +51,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rollouts on one node: follows their keys, asks the subscriptions of this node, and, while it leads, moves them on.
- * One watch for all rollouts of all environments; when none runs, nothing happens but a look at a flag.
+ * Runs rollouts on one node. It watches their keys, sends directives to this node's subscriptions and, on the leader,
+ * advances the rollouts. One watch covers all environments. While no rollout is active, the periodic tick returns at
+ * once.
  *
- * <p>Callable from any thread; everything inside runs on one lane.
+ * <p>Thread-safe. All state is confined to the lane, an {@link OrderedExecutor} that runs one task at a time.
  */
 public final class RolloutNode implements Voters {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutNode.class);
@@ -78,14 +79,13 @@ public final class RolloutNode implements Voters {
     private final RolloutController controller;
     private final RolloutWaiters waiting = new RolloutWaiters();
     private final AtomicLong names = new AtomicLong();
-    // All below: lane only.
+    // The fields below are accessed only on the lane.
     private boolean settling;
     private boolean recordsChanged;
     private boolean targetsChanged;
     private long guardBytes;
     private long memoryCounts;
-    // Whether something has come that the coordinator rests on; what instances answer is none of it before it is
-    // stored.
+    // Whether the coordinator's input has changed. An instance's response counts only once it is stored.
     private boolean toMove;
     private boolean wasLeading;
     private boolean servesRestartable;
@@ -99,7 +99,7 @@ public final class RolloutNode implements Voters {
      *
      * @param workers runs the lane
      * @param timer short tasks; must not block
-     * @param leading whether this node leads
+     * @param leading whether this node is the leader
      */
     public record Dependencies(
             Keyspace keyspace,
@@ -132,7 +132,7 @@ public final class RolloutNode implements Voters {
         this.controller = new RolloutController(rollouts, writer, enrolment, host);
     }
 
-    /** Begins. */
+    /** Starts the watch and the periodic tick. */
     void start() {
         lane.execute(this::follow);
         timer.scheduleWithFixedDelay(() -> lane.execute(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
@@ -255,8 +255,8 @@ public final class RolloutNode implements Voters {
     }
 
     /**
-     * Completes when the record of a rollout is moved next, or may have been; at the latest after so many milliseconds.
-     * Whoever wants to miss nothing asks first and then looks.
+     * Completes when a rollout's record next changes or may have changed, or after {@code millis}. To miss no change,
+     * call this before reading the record.
      */
     CompletableFuture<Void> moved(RolloutId id, long millis) {
         CompletableFuture<Void> moved = new CompletableFuture<>();
@@ -267,7 +267,7 @@ public final class RolloutNode implements Voters {
 
     private boolean leads() {
         boolean now = leading.getAsBoolean();
-        // The absences and times that were counted before another leader led are not this one's (R7).
+        // Absences and times measured in an earlier period of leadership no longer apply (R7).
         if (now && !wasLeading) controller.forget();
         wasLeading = now;
         return now;
@@ -278,7 +278,7 @@ public final class RolloutNode implements Voters {
         settleSoon();
     }
 
-    /** Behind what is waiting in the lane already, so that many changes and answers are looked at once. */
+    /** Schedules an evaluation after the tasks already on the lane, so that changes and responses are batched. */
     private void settleSoon() {
         if (settling) return;
         settling = true;
@@ -335,7 +335,7 @@ public final class RolloutNode implements Voters {
         if (running != null) running.close();
     }
 
-    /** Reads what is unfinished, then follows every change. */
+    /** Loads the unfinished rollouts, then watches for changes. */
     private void follow() {
         Loading loading = new Loading();
         environments(loading, SystemKeys.of(ROOT))
@@ -391,7 +391,7 @@ public final class RolloutNode implements Voters {
         }
     }
 
-    /** What is read at start, at one revision. */
+    /** The state of a load, all read at one revision. */
     private static final class Loading {
         private final List<String> environments = new ArrayList<>();
         private final List<RolloutId> unfinished = new ArrayList<>();

@@ -11,7 +11,7 @@ import dev.attune.services.pipeline.WritePipeline;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Puts a node's rollouts together. */
+/** Wires a node's rollout components. */
 public final class RolloutParts {
     private final RolloutMetrics meters = new RolloutMetrics();
     private final RolloutNode node;
@@ -45,7 +45,7 @@ public final class RolloutParts {
         restarts = new RestartService(reads, files, audit, given.clock());
     }
 
-    /** Where sessions note who takes part. */
+    /** Returns the registry in which sessions register their voting subscriptions. */
     public Voters voters() {
         return node;
     }
@@ -55,12 +55,12 @@ public final class RolloutParts {
         return node.active();
     }
 
-    /** Starts and moves rollouts for the node's other parts, which ask for no rights. */
+    /** Returns the rollout operations for internal callers, which need no permissions. */
     public RolloutOperations service() {
         return service;
     }
 
-    /** The same for callers. */
+    /** Returns the rollout operations with permission checks, for API callers. */
     public RolloutService rollouts() {
         return rollouts;
     }
@@ -69,7 +69,7 @@ public final class RolloutParts {
         return meters;
     }
 
-    /** Mounts the API and begins to follow. */
+    /** Mounts the routes and starts watching the rollouts. */
     public void mount(RouteTable table) {
         new RolloutRoutes(rollouts).mount(table);
         new RestartRoutes(restarts).mount(table);

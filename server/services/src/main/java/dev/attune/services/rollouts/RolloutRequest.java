@@ -11,13 +11,13 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rollout as it is asked for.
+ * A request to start a rollout.
  *
- * @param choice whether a rollout policy says how, instead of {@code strategy} and {@code guards}
- * @param webhook where its end is told; empty for nowhere
- * @param lostAfterMillis how long an instance may be without connection before it counts as lost
- * @param taken what to do when another rollout moves one of the files
- * @param guards the text of the guards by which its stages are judged; empty for none
+ * @param choice whether a rollout policy replaces {@code strategy} and {@code guards}
+ * @param webhook the URL to notify when the rollout ends; empty for none
+ * @param lostAfterMillis how long an instance may be disconnected before it counts as lost
+ * @param taken what to do if another rollout has locked one of the files
+ * @param guards the text of the guards that evaluate its stages; empty for none
  * @param restarts null to let the rollout policy and the environment decide
  */
 public record RolloutRequest(
@@ -29,35 +29,35 @@ public record RolloutRequest(
         Taken taken,
         String guards,
         @Nullable RestartPlan restarts) {
-    /** By this strategy and these guards. */
+    /** Creates a request with an explicit strategy and guards. */
     public RolloutRequest(
             Strategy strategy, String message, String webhook, long lostAfterMillis, Taken taken, String guards) {
         this(Choice.GIVEN, strategy, message, webhook, lostAfterMillis, taken, guards, null);
     }
 
-    /** Who says how the change is brought. */
+    /** The source of the strategy and the guards. */
     public enum Choice {
         /** The request. */
         GIVEN,
-        /** The rollout policy that the changed keys go by, else the request. */
+        /** The rollout policy that applies to the changed keys, or the request if there is none. */
         POLICY_OR_GIVEN,
         /** The rollout policy; fails where there is none. */
         POLICY
     }
 
-    /** The same by what a rollout policy says. */
+    /** Returns this request with the strategy and guards of a rollout policy. */
     RolloutRequest by(PolicyRollout policy) {
         RestartPlan chosen = restarts == null && policy.restart() ? RestartDefaults.REQUESTED : restarts;
         return new RolloutRequest(
                 Choice.GIVEN, policy.strategy(), message, webhook, lostAfterMillis, taken, policy.guards(), chosen);
     }
 
-    /** Returns this request with a strategy and restarts that nothing replaces any more. */
+    /** Returns this request with its final strategy and restarts. */
     RolloutRequest with(Strategy chosen, RestartPlan plan) {
         return new RolloutRequest(Choice.GIVEN, chosen, message, webhook, lostAfterMillis, taken, guards, plan);
     }
 
-    /** What to do when another rollout moves one of the files. */
+    /** What to do if another rollout has locked one of the files. */
     public enum Taken {
         /** Fail. */
         REFUSE,
@@ -67,12 +67,12 @@ public record RolloutRequest(
         OVERRIDE
     }
 
-    /** What a rollout is to bring. Asked again for each attempt, for something may have changed meanwhile. */
+    /** Supplies the content of a rollout. Called for each attempt, because the state may have changed. */
     @FunctionalInterface
     public interface Source {
         Load load();
 
-        /** Files that somebody releases without a change. */
+        /** Returns a source for edits that are released without a change. */
         static Source of(List<FileEdit> items) {
             Load load = new Load(items, "", number -> TxnAttachments.NOTHING);
             return () -> load;
@@ -80,11 +80,12 @@ public record RolloutRequest(
     }
 
     /**
-     * What a rollout brings.
+     * The content of a rollout.
      *
-     * @param items what becomes of each file
-     * @param change id of the change whose edits they are, which was approved; empty for none
-     * @param besides what must hold, and what else is written, when the rollout of a number begins
+     * @param items the edit of each file
+     * @param change the id of the approved change that the edits belong to; empty for none
+     * @param besides given the rollout's number, returns further conditions and writes for the transaction that starts
+     *     it
      */
     public record Load(List<FileEdit> items, String change, LongFunction<TxnAttachments> besides) {
         public Load {

@@ -8,12 +8,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which rollouts are kept: those that ended last with their targets, earlier ones without, and none from long ago. */
+/**
+ * The retention of ended rollouts. The most recent ones are retained with their targets, older ones without, and the
+ * oldest are deleted.
+ */
 final class RolloutRetention {
-    /** Of how many ended rollouts of an environment the targets are kept. */
+    /** The number of ended rollouts per environment whose targets are retained. */
     static final int TARGETS_KEPT = 20;
 
-    /** How many ended rollouts of an environment are kept. */
+    /** The number of ended rollouts per environment that are retained. */
     static final int RECORDS_KEPT = 500;
 
     // Successful ordinary writes are kept only so that their writers can read the outcome.
@@ -36,8 +39,8 @@ final class RolloutRetention {
     }
 
     /**
-     * What to remove when another rollout has ended: one falls out of each limit with each that ends. By the time of the
-     * end and not by number, as a rollout of days runs on while dozens come and go.
+     * Returns the deletions to run after a rollout has ended, which pushes one older rollout past each limit. Rollouts
+     * are ordered by end time, not by number, because dozens may start and end during one that lasts for days.
      */
     List<Operation> outdated() {
         Comparator<EndedRollout> newestFirst = Comparator.comparingLong(EndedRollout::endMillis)

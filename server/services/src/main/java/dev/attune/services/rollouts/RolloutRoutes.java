@@ -230,7 +230,7 @@ public final class RolloutRoutes implements Routes {
             long number = Long.parseLong(request.path("rollout"));
             if (number >= 1) return number;
         } catch (NumberFormatException e) {
-            // Told below, without repeating what was sent.
+            // Reported below, without echoing the input.
         }
         throw FileRequests.invalid("rollout: not a number (expected: 1 or more)");
     }

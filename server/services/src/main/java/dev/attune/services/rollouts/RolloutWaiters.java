@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Who waits for a rollout to be moved. One thread. */
+/** The futures that wait for a rollout's record to change. Not thread-safe. */
 final class RolloutWaiters {
     private final Map<RolloutId, List<CompletableFuture<Void>>> waiters = new TreeMap<>();
 
@@ -21,13 +21,13 @@ final class RolloutWaiters {
         if (all != null && all.removeIf(each -> each == waiter) && all.isEmpty()) waiters.remove(id);
     }
 
-    /** The rollout's record was moved. */
+    /** Completes the waiters of a rollout whose record has changed. */
     void moved(RolloutId id) {
         List<CompletableFuture<Void>> all = waiters.remove(id);
         if (all != null) all.forEach(each -> each.complete(null));
     }
 
-    /** Any may have been moved. */
+    /** Completes all waiters, because any record may have changed. */
     void movedAll() {
         List.copyOf(waiters.keySet()).forEach(this::moved);
     }

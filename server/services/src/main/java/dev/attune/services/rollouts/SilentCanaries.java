@@ -15,21 +15,24 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which of the instances without a vote have the release in a stage: clients of other servers, event streams, earlier SDKs. They
- * fill what the voting ones leave of a stage, reckoned over the whole fleet. Where stages are judged they wait for the end,
- * since the judge would take them for instances with the earlier release.
+ * Selects the non-voting instances that get the release in a stage: clients of compatibility APIs, event streams and
+ * older SDKs. The stage's size is computed over the whole fleet, and they fill the slots that voting instances leave.
+ * If any stage has guards, they get the release only at the end, because the guards would count them as part of the
+ * baseline.
  */
 final class SilentCanaries {
     private SilentCanaries() {}
 
-    /** Whether any are drawn when the rollout comes to this. */
+    /** Returns whether non-voting instances are selected when the rollout enters this state. */
     static boolean areDrawn(RolloutRecord next) {
         return next.phase() == Phase.STAGE
                 && next.plan().strategy() instanceof Strategy.Progressive progressive
                 && progressive.stages().stream().noneMatch(Stage::judged);
     }
 
-    /** @param before who has the release already, and keeps it */
+    /**
+     * @param before the instances that already have the release, and keep it
+     */
     static List<InstanceRef> draw(RolloutRecord next, Set<InstanceRef> silent, Cohort before) {
         if (silent.isEmpty() || !(next.plan().strategy() instanceof Strategy.Progressive progressive)) return List.of();
         int stage = next.at().stage();

@@ -52,9 +52,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries transitions out. A move is one transaction: the record, the pointers of its files and the audit record, or
- * nothing. A mark is as many as it needs, proposed together so that they share a batch of the log. Callable from any
- * thread.
+ * Executes transitions. A move is one transaction that updates the record, the pointers of its files and the audit log.
+ * A mark may need several transactions, which run one after another. Thread-safe; blocks.
  */
 final class TransitionWriter {
     private static final Logger LOG = LoggerFactory.getLogger(TransitionWriter.class);
@@ -69,7 +68,9 @@ final class TransitionWriter {
     private final Function<RolloutRecord, Set<InstanceRef>> silent;
     private final FilePlanner planner = new FilePlanner(Integer.MAX_VALUE);
 
-    /** @param silent the instances that a rollout concerns and does not ask */
+    /**
+     * @param silent returns the affected instances of a rollout that do not vote
+     */
     TransitionWriter(
             KeyspaceClient reads,
             Audit audit,
@@ -85,10 +86,11 @@ final class TransitionWriter {
     }
 
     /**
-     * Runs it; what is done has not succeeded, or not as a whole, when something it rests on has changed.
+     * Executes a transition. If the state that it depends on has changed, the result is unsuccessful, and a mark may be
+     * partly applied.
      *
-     * @param rollout what the transition was made from; must not change until this completes
-     * @param who whom the audit record names
+     * @param rollout the state that the transition was computed from; must not change until this returns
+     * @param who the actor in the audit record
      */
     KeyspaceClient.Done carryOut(Rollout rollout, Transition transition, String who) {
         try {
@@ -211,7 +213,7 @@ final class TransitionWriter {
         List<Bytes> keys =
                 moves.stream().map(each -> FileKeys.pointer(each.file())).toList();
 
-        // Whatever this node has: the transaction compares it.
+        // A stale read is enough, because the transaction compares the revisions.
         List<KeyValue> found = reads.keys(keys, ReadLevel.STALE);
         List<Transition.Part> parts = new ArrayList<>();
         Map<Coordinate, FileMove> files =
@@ -272,7 +274,7 @@ final class TransitionWriter {
         return cohort;
     }
 
-    /** Where the files of a rollout stand now. */
+    /** Returns the pointer states of a rollout's files, from this node's state. */
     List<FilePointerState> stands(RolloutRecord record) {
         List<Bytes> keys = new ArrayList<>();
         for (FileMove each : record.plan().files()) keys.add(FileKeys.pointer(each.file()));
@@ -290,7 +292,7 @@ final class TransitionWriter {
         return stands;
     }
 
-    /** Forgets the targets of rollouts that ended long ago, and the oldest rollouts altogether. */
+    /** Deletes the targets of older rollouts, and the oldest rollouts entirely. */
     void forgetOld(RolloutRecord ended) {
         RolloutRetention retention = new RolloutRetention();
         RolloutScanner.scan(

@@ -4,10 +4,10 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
 import dev.attune.services.subscribe.SubscriptionService;
 
-/** Where connections note the subscriptions that take part in rollouts. Callable from any thread; never blocks. */
+/** The registry of subscriptions that take part in rollouts. Thread-safe; never blocks. */
 @FunctionalInterface
 public interface Voters {
-    /** Asks nobody anything. */
+    /** A registry that sends no directives. */
     Voters NONE = (spec, subscription) -> new Seat() {
         @Override
         public boolean offer(Answer answer) {
@@ -18,7 +18,7 @@ public interface Voters {
         public void left() {}
     };
 
-    /** An instance has subscribed; what it is asked goes out on {@code subscription}. */
+    /** Registers an instance's subscription, on which its directives are then sent. */
     Seat joined(InstanceSpec spec, SubscriptionService.Subscription subscription);
 
     /** Like {@link #joined}, for a client that understands the directives for restarts. */
@@ -31,9 +31,12 @@ public interface Voters {
         return this;
     }
 
-    /** A subscription that takes part. */
+    /** The registration of one subscription. */
     interface Seat {
-        /** Queues its response to a directive. Returns false if there is no room, which the caller must report to the instance. */
+        /**
+         * Queues its response to a directive. Returns false if the queue's memory limit is reached, which the caller
+         * must report to the instance.
+         */
         boolean offer(Answer answer);
 
         /** Reports that its process could not start. */
@@ -42,7 +45,7 @@ public interface Voters {
         /** Reports, after {@link #left}, that the client has closed the subscription on purpose. */
         default void departed() {}
 
-        /** It ended. */
+        /** Reports that the subscription has ended. */
         void left();
     }
 }

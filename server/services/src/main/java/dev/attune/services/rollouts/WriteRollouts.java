@@ -169,7 +169,7 @@ public final class WriteRollouts {
         return endings.planStart(view, plan, Optional.empty());
     }
 
-    /** Works like {@link #planTakeover}, for a write that is rolled back in the same transaction. */
+    /** Plans like {@link #planTakeover}, for a write that is rolled back in the same transaction. */
     public Optional<Start> planRollback(StoreView view, RolloutPlan plan, String reason) {
         return endings.planStart(view, plan, Optional.of(reason));
     }

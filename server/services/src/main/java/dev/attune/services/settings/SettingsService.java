@@ -38,8 +38,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * What is said about files and environments, for callers: what they may not see or change is refused at once. Callable
- * from any thread; never blocks.
+ * Reads and writes the settings of files and environments, and checks the caller's permissions. Thread-safe. The reads
+ * and writes block, so call them on a worker thread.
  */
 public final class SettingsService {
     private final KeyspaceClient reads;
@@ -67,7 +67,8 @@ public final class SettingsService {
     }
 
     /**
-     * Those of an application's files that the caller may see, by name of the file; files without settings are not named.
+     * Returns the settings of an application's files that the caller may read, by file name. Omits files without
+     * settings.
      */
     public Map<String, FileSettings> files(Principal caller, String environment, String application, ReadLevel level) {
         caller.require(Permission.KNOWN);

@@ -36,19 +36,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows one application for all its subscribers: one watch and one parsed state, whatever their number.
+ * Watches one application for all its subscribers, with one watch and one parsed state.
  *
- * <p>Idea: read everything at a revision R, watch from R + 1, apply each revision to the state and tell each view of
- * subscribers what it changes for them. A subscriber that arrives is served at a revision that a majority confirmed
- * after its arrival, or, without a majority, from this node's state; either way never below the revision it resumes
- * from. All of it runs on one lane; the answers of the keyspace come back to it as tasks.
+ * <p>It reads everything at a revision R and watches from R + 1. It applies each revision to the state, and notifies
+ * each view of the changes that affect it. A new subscriber is served at a revision that a majority confirmed after it
+ * arrived or, without a majority, from this node's state. It is never served below the revision that it resumes from.
+ *
+ * <p>All work runs on the lane, an {@link OrderedExecutor} that runs one task at a time. Responses from the keyspace
+ * are queued on it as tasks.
  */
 final class ApplicationFollower {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationFollower.class);
 
-    // Between two rounds of updates the node rests this long for each subscriber, so that a storm of releases costs it
-    // and the fleet a bounded share of their time; whatever came meanwhile is one update. Few subscribers wait for
-    // nothing.
+    // The pause between two rounds of updates, per subscriber. It limits the share of time that a burst of releases
+    // costs the node and the fleet. Changes during the pause are merged into one update. With few subscribers there is
+    // no pause.
     private static final long REST_NANOS_EACH = 50_000;
     private static final long REST_NANOS_MIN = 2_000_000;
     private static final long REST_NANOS_MAX = 250_000_000;
@@ -63,9 +65,9 @@ final class ApplicationFollower {
     private final OrderedExecutor lane;
     private final Reservation catalog;
 
-    // All below: lane only.
+    // The fields below are accessed only on the lane, unless they are volatile.
     private final ApplicationState state;
-    /** Whose files the state holds: the application itself and those it imports from. */
+    /** The applications whose files are in the state: this one and those that it imports from. */
     private Set<String> applications = Set.of();
 
     /** Further applications that proposals import from, which are loaded until no vote is owed. */
@@ -74,11 +76,11 @@ final class ApplicationFollower {
     private final Map<ViewKey, View> views = new LinkedHashMap<>();
     private final IdleViews idleViews = new IdleViews();
     private final Set<Subscriber> everyone = new LinkedHashSet<>();
-    /** Arrived, and not yet part of a load or barrier. */
+    /** New subscribers that are not yet part of a load or barrier. */
     private Set<Subscriber> arrived = new LinkedHashSet<>();
-    /** Waiting for the state to reach their target. */
+    /** Subscribers that wait for the state to reach their target revision. */
     private final Set<Subscriber> waiting = new LinkedHashSet<>();
-    /** Owed a directive of a rollout. */
+    /** Subscribers with an unsent rollout directive. */
     private final Set<Subscriber> owed = new LinkedHashSet<>();
 
     /** Changed files that the views have not been notified of, all after {@link #notifiedRevision}. */
@@ -90,10 +92,10 @@ final class ApplicationFollower {
 
     private boolean loading;
     private boolean barrierRunning;
-    // How often all was abandoned, which identifies outdated responses.
+    // Counts the resets after a failure, so that responses to earlier requests can be ignored.
     private int failures;
     private boolean stopped;
-    // Up to where a progress mark was asked for.
+    // The highest revision for which the watch's progress was requested.
     private long markAsked;
     // The inbox of the present watch; messages of earlier ones are ignored.
     private @Nullable WatchInbox inbox;
@@ -146,7 +148,9 @@ final class ApplicationFollower {
         });
     }
 
-    /** Lane only. The next turn of the lane chooses its thread by the size that the state has just learned. */
+    /**
+     * Resumes a subscriber in a new task, so that the lane chooses its thread by the state's updated size. Lane only.
+     */
     void resumeAsLargeWork(Subscriber subscriber) {
         lane.endTurn();
         resume(subscriber);
@@ -167,7 +171,7 @@ final class ApplicationFollower {
             owed.add(subscriber);
             direct(subscriber);
             Keyspace.Watch source = watch;
-            // Without a change of a file nothing else would say that this node has got so far.
+            // Unless a file changes, only a progress message shows that this node has reached the revision.
             if (source != null && directive.revision() > Math.max(state.revision(), markAsked)) {
                 markAsked = directive.revision();
                 source.requestProgress();
@@ -175,7 +179,7 @@ final class ApplicationFollower {
         });
     }
 
-    /** Sends what is owed, each behind every update up to its revision. */
+    /** Sends the pending directives, each after every update up to its revision. */
     private void direct(Subscriber subscriber) {
         View view = views.get(subscriber.key);
         if (view == null || !subscriber.started || subscriber.owed.isEmpty()) return;
@@ -188,7 +192,7 @@ final class ApplicationFollower {
         if (subscriber.owed.isEmpty()) owed.remove(subscriber);
     }
 
-    /** Returns whether the directive is no longer owed. */
+    /** Returns whether the directive is done with, and can be removed from the pending ones. */
     private boolean send(View view, Subscriber subscriber, OwedDirective due) {
         Directive directive = due.directive();
         ProposedWrite proposal = due.proposal();
@@ -236,7 +240,7 @@ final class ApplicationFollower {
         });
     }
 
-    /** Ends the watch; nobody is subscribed any more. */
+    /** Closes the watch after the last subscriber has left. */
     void stop() {
         lane.execute(() -> {
             stopped = true;
@@ -257,7 +261,7 @@ final class ApplicationFollower {
         return batch;
     }
 
-    /** Reads everything and starts the watch behind it. */
+    /** Reads all files at one revision, and starts the watch at the next. */
     private void load() {
         loading = true;
         Set<Subscriber> batch = takeArrived();
@@ -306,7 +310,7 @@ final class ApplicationFollower {
         admitArrived();
     }
 
-    /** Learns a revision that is newer than everything acknowledged before these subscribers arrived. */
+    /** Finds a revision that includes every write acknowledged before these subscribers arrived. */
     private void barrier() {
         barrierRunning = true;
         Set<Subscriber> batch = takeArrived();
@@ -350,7 +354,7 @@ final class ApplicationFollower {
 
     private void start(Subscriber subscriber) {
         if (subscriber.isClosed()) return;
-        // It begins with the newest state; pending updates of the others must not follow it.
+        // The subscriber starts with the newest state, so it must not get the updates that are pending for the others.
         tellAll();
         View idle = idleViews.take(subscriber.key);
         if (idle != null) views.put(idle.key, idle);
@@ -415,7 +419,7 @@ final class ApplicationFollower {
                             Pointer.decode(event.keyValue()),
                             parsed(event, released.getOrDefault(file, Map.of())));
             if (entry.isEmpty()) {
-                // The pointer names a release written earlier, whose text is not at hand.
+                // The pointer names an earlier release, whose content is not in memory.
                 reload();
                 return;
             }
@@ -443,7 +447,7 @@ final class ApplicationFollower {
         }
     }
 
-    /** Tells each view what changed since the last round. */
+    /** Notifies each view of the changes since the last round. */
     private void tellAll() {
         if (pendingFiles.isEmpty()) return;
         Set<String> changed = Set.copyOf(pendingFiles);
@@ -465,7 +469,7 @@ final class ApplicationFollower {
         return parsed;
     }
 
-    /** What the state shall hold for a file, from these releases and those it has; empty when one is at neither. */
+    /** Builds a file's entry from the new releases and those in the state; empty if a release is in neither. */
     private Optional<ApplicationState.Entry> entry(Coordinate file, Pointer pointer, Map<Long, Loaded> fresh) {
         if (pointer.served().isEmpty()) return Optional.of(ApplicationState.Entry.deleted(file, pointer.revision()));
         Map<Long, Loaded> releases = new HashMap<>();

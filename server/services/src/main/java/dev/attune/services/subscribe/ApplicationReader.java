@@ -57,8 +57,8 @@ final class ApplicationReader {
     /**
      * Files at one revision.
      *
-     * @param linearizable whether a majority confirmed that nothing acknowledged is missed
-     * @param applications whose files these are
+     * @param linearizable whether a majority confirmed that they include every acknowledged write
+     * @param applications the applications that the files belong to
      */
     record Result(long revision, boolean linearizable, Set<String> applications, List<Found> files) {
         /** Returns the estimated size of the releases that were read, when they are parsed. */
@@ -78,9 +78,9 @@ final class ApplicationReader {
     record Found(Coordinate file, Pointer pointer, Map<Long, Loaded> releases) {}
 
     /**
-     * Everything at one revision: the newest, or without a majority what this node has.
+     * Reads all files at one revision: the newest or, without a majority, this node's.
      *
-     * @param also further applications whose files are wanted
+     * @param also further applications whose files are needed
      * @param held releases that the caller already has
      */
     CompletableFuture<Result> load(Set<String> also, Set<ApplicationState.Held> held) {
@@ -106,7 +106,7 @@ final class ApplicationReader {
                         releases(new Loading(found.revision(), false, Set.of()).first(application, found.keyValues())));
     }
 
-    /** Everything at a past revision, 1 or more. */
+    /** Reads all files at a past revision, which must be at least 1. */
     CompletableFuture<Result> loadAt(long revision) {
         Operation.Range own =
                 Operation.Range.of(FileKeys.pointers(environment, application)).atRevision(revision);
@@ -122,7 +122,7 @@ final class ApplicationReader {
                 });
     }
 
-    /** The newest revision that a majority knows. */
+    /** Completes with the newest revision, confirmed by a majority. */
     CompletableFuture<Long> newestRevision() {
         KeyRange anyKey =
                 KeyRange.key(FileKeys.pointers(environment, application).start());
@@ -131,7 +131,7 @@ final class ApplicationReader {
                 .thenApply(KeyspaceClient.Found::revision);
     }
 
-    // Releases never change, so any state at or after the pointers' revision gives the same.
+    // Releases are immutable, so any state at or after the pointers' revision gives the same result.
     private CompletableFuture<Result> releases(Loading loading) {
         while (!loading.missing.isEmpty()) {
             CompletableFuture<Void> step = CompletableFuture.supplyAsync(
@@ -219,7 +219,7 @@ final class ApplicationReader {
         return CompletableFuture.completedFuture(loading.result());
     }
 
-    /** One load under way; one step at a time touches it. */
+    /** A load in progress. Only one step accesses it at a time. */
     private static final class Loading {
         private final long revision;
         private final boolean linearizable;

@@ -23,9 +23,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of one application, and of those it imports from, at one revision, parsed once for all who watch. Deleted
- * files stay known by the revision of their deletion, so what changed since any earlier revision can be computed without
- * history. One thread.
+ * The files of one application, and of those it imports from, at one revision, parsed once for all subscribers. A
+ * deleted file leaves a tombstone with its revision, so the changes since any earlier revision can be computed without
+ * history. Not thread-safe.
  */
 final class ApplicationState {
     // The entry of a file, its pointer, its maps and its cache slot.
@@ -36,13 +36,13 @@ final class ApplicationState {
     private final String application;
     /** By application and file name, then cluster. */
     private final Map<FileName, Map<String, Entry>> files = new HashMap<>();
-    /** The application's own. */
+    /** The names of the application's own files. */
     private final TreeSet<String> names = new TreeSet<>();
-    /** Those of them that import, or once did. */
+    /** The application's own files that have, or once had, imports. */
     private final Set<String> importers = new HashSet<>();
-    /** Files of which not everybody gets the same. */
+    /** Files whose release differs between instances. */
     private final Map<Coordinate, Pointer> gray = new HashMap<>();
-    /** Files that a rollout moves, with their holds. */
+    /** Files that a rollout has locked. */
     private final Map<Coordinate, Pointer> held = new HashMap<>();
 
     private final FileCache cache;
@@ -83,7 +83,10 @@ final class ApplicationState {
                     + (pointer == null ? 0 : (long) RULES_WEIGHT * pointer.measureRules());
         }
 
-        /** Whether somebody may not get the file from here, because a rollout makes or deletes it. */
+        /**
+         * Returns whether some instances may not get the file from this overlay, because it is deleted or a rollout
+         * creates or deletes it.
+         */
         boolean mayBeMissing() {
             if (pointer == null || pointer.stable() == 0) return true;
             return pointer.hold() != null && pointer.hold().release() == 0;
@@ -109,12 +112,15 @@ final class ApplicationState {
         return revision;
     }
 
-    /** Everything at or before {@code to} was put in. */
+    /** Records that all changes up to revision {@code to} have been applied. */
     void advance(long to) {
         revision = Math.max(revision, to);
     }
 
-    /** Counts entries and puts them. If there are new files that do not fit, this fails with {@code OVERLOADED} and changes nothing. */
+    /**
+     * Reserves memory for entries and adds them. If there are new files that do not fit, this fails with {@code
+     * OVERLOADED} and changes nothing.
+     */
     void putAll(List<Entry> entries, MemoryPool share, Reservation held) {
         long added = 0;
         for (Entry each : entries)
@@ -157,13 +163,13 @@ final class ApplicationState {
         gone.forEach(this::put);
     }
 
-    /** What is held of a release; null when it is not. */
+    /** Returns a release that is in the state; otherwise null. */
     @Nullable Loaded release(Coordinate file, long number) {
         Entry entry = entry(new FileName(file.application(), file.file()), file.cluster());
         return entry == null ? null : entry.releases.get(number);
     }
 
-    /** Every release that is held, by file and number. */
+    /** Returns the file and number of every release in the state. */
     Set<Held> held() {
         Set<Held> held = new HashSet<>();
         files.values().forEach(byCluster -> byCluster
@@ -197,12 +203,12 @@ final class ApplicationState {
         return names;
     }
 
-    /** Own files that a change of another file may reach. */
+    /** Returns the application's own files that a change of another file may affect. */
     Set<String> importers() {
         return importers;
     }
 
-    /** Which gray releases this instance gets. */
+    /** Returns the canary (gray) releases that this instance gets. */
     CanarySelection selection(InstanceSpec instance) {
         if (gray.isEmpty()) return CanarySelection.STABLE;
         Map<Coordinate, Long> chosen = new HashMap<>();
@@ -213,7 +219,7 @@ final class ApplicationState {
         return new CanarySelection(chosen);
     }
 
-    /** Which releases this instance gets that are not stable now, once the rollout has switched everybody. */
+    /** Returns the releases that this instance would get instead of the stable ones after the rollout's switch. */
     CanarySelection selectionAfter(InstanceSpec instance, long rollout) {
         Map<Coordinate, Long> chosen = new HashMap<>(selection(instance).releases());
         held.forEach((file, pointer) -> {
@@ -223,7 +229,7 @@ final class ApplicationState {
         return new CanarySelection(chosen);
     }
 
-    /** What of the view would change from one selection to the other. */
+    /** Returns the changes to the view from one selection to the other. */
     ConfigUpdate difference(ViewKey view, CanarySelection now, CanarySelection then) {
         return difference(view, names, contents(view, now), contents(view, then));
     }
@@ -267,12 +273,14 @@ final class ApplicationState {
         return new ConfigUpdate(revision, true, contents, List.of());
     }
 
-    /** What of the view changed after {@code earlier}; empty when nothing did. */
+    /** Returns the view's changes after revision {@code earlier}; empty if there are none. */
     Optional<ConfigUpdate> since(ViewKey view, CanarySelection selection, long earlier) {
         return changes(view, selection, names, earlier);
     }
 
-    /** What of the view changed after {@code earlier} among {@code names}; empty when nothing did. */
+    /**
+     * Returns the view's changes to the files in {@code among} after revision {@code earlier}; empty if there are none.
+     */
     Optional<ConfigUpdate> changes(ViewKey view, CanarySelection selection, Collection<String> among, long earlier) {
         TreeSet<String> changed = new TreeSet<>();
         for (String name : among)
@@ -280,7 +288,7 @@ final class ApplicationState {
                 changed.add(name);
         if (changed.isEmpty()) return Optional.empty();
         Contents all = contents(view, selection);
-        // What a placeholder stands for may have come from any file, also from one that is gone.
+        // A placeholder's value may come from any file, including a deleted one.
         if (!view.reader().asWritten())
             for (String name : names) if (view.sees(name) && all.refers(name)) changed.add(name);
         List<FileContent> contents = new ArrayList<>();
@@ -294,8 +302,8 @@ final class ApplicationState {
     }
 
     /**
-     * Whether a change after {@code earlier} can be seen: one in the winning cluster, in one looked in before it, or in
-     * what the winner imports.
+     * Returns whether a change after {@code earlier} is visible: one in the overlay that supplies the file, in an
+     * overlay with higher precedence, or in the file's imports.
      */
     private boolean affected(ViewKey view, FileName name, long earlier, Set<FileName> seen) {
         if (!seen.add(name)) return false;
@@ -311,7 +319,7 @@ final class ApplicationState {
         return false;
     }
 
-    /** What the view gets of each file, as of now. */
+    /** Returns the current content of each file for the view. */
     Contents contents(ViewKey view, CanarySelection selection) {
         return contents(view, names, name -> winner(view, selection, name, Map.of()));
     }

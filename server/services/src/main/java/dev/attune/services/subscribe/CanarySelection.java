@@ -4,8 +4,8 @@ import dev.attune.model.config.Coordinate;
 import java.util.Map;
 
 /**
- * Which gray releases an instance gets; files that are not named give their stable one. Instances with an equal
- * selection and an equal view see the same.
+ * The canary (gray) releases that an instance gets. For other files, it gets the stable release. Instances with an
+ * equal selection and an equal view get the same content.
  */
 record CanarySelection(Map<Coordinate, Long> releases) {
     static final CanarySelection STABLE = new CanarySelection(Map.of());

@@ -26,8 +26,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one reader gets of each file of an application, at one moment: keys laid over those of imported files, and
- * placeholders as they are written, or resolved over everything that the reader gets. One thread.
+ * The content of an application's files for one reader at one moment. A file's keys override those of its imports.
+ * Placeholders are either left as written or resolved against all the reader's files. Not thread-safe.
  */
 final class Contents {
     private final String application;
@@ -41,7 +41,7 @@ final class Contents {
     private long bytes;
 
     /**
-     * @param names the application's files, in the order in which they win over one another
+     * @param names the application's files, in order of precedence
      * @param find the release that the reader gets of a file; null for none
      * @param admit receives the estimated memory as it grows, and throws to end the work
      */
@@ -58,7 +58,7 @@ final class Contents {
         this.find = find;
     }
 
-    /** A file; empty when there is none. */
+    /** Returns a file's content; empty if the file does not exist. */
     Optional<FileContent> of(String name) {
         Optional<FileContent> content = build(name);
         content.ifPresent(each -> {
@@ -117,7 +117,7 @@ final class Contents {
         return new FileLayer(renamed, layer.release(), layer.text(), layer.keys(), layer.replaced(), layer.fixed());
     }
 
-    /** The keys of a file, as they are written, with where each came from; empty when it has none. */
+    /** Returns a file's unresolved keys with the source of each; empty if it has no keys. */
     Optional<EffectiveKeys> effective(String name) {
         return Optional.ofNullable(layer(new FileName(application, name)))
                 .map(layer -> EffectiveKeys.of(layer, this::layer));
@@ -149,7 +149,7 @@ final class Contents {
         return resolved;
     }
 
-    /** What a value stands for, over all that the reader gets. */
+    /** Resolves a value's placeholders against all the reader's files. */
     Placeholders.Resolved resolve(String written) {
         return placeholders.resolve(written);
     }

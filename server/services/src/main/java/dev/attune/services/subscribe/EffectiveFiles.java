@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an instance gets of each file, as of a revision of the store.
- */
+/** The effective files of an instance at one store revision. */
 public record EffectiveFiles(long revision, List<EffectiveFile> files) {
     public EffectiveFiles {
         files = List.copyOf(files);
@@ -32,9 +30,9 @@ public record EffectiveFiles(long revision, List<EffectiveFile> files) {
     /**
      * One key.
      *
-     * @param source the file that gives it; null if the caller may not read that file
-     * @param layer the file and release that give it
-     * @param unresolved placeholders that no file gives
+     * @param source the file that defines it; null if the caller may not read that file
+     * @param layer the file and release that define it
+     * @param unresolved placeholders that no file defines
      * @param masked whether the value has the mask in place of a secret
      */
     public record Value(

@@ -2,9 +2,9 @@ package dev.attune.services.subscribe;
 
 import dev.attune.model.config.ConfigUpdate;
 
-/** What is noted of a subscriber. Callable from any thread; never blocks. */
+/** Receives the events of one subscriber, for the list of instances. Thread-safe; never blocks. */
 public interface Follower {
-    /** Of one that did not say who it is. */
+    /** Ignores all events, for a subscriber without an instance id. */
     Follower NOBODY = new Follower() {
         @Override
         public void offered(ConfigUpdate update) {}
@@ -13,9 +13,9 @@ public interface Follower {
         public void left() {}
     };
 
-    /** It was sent this. */
+    /** Records that this update was sent to the subscriber. */
     void offered(ConfigUpdate update);
 
-    /** It ended; later calls change nothing. */
+    /** Records that the subscription has ended. Later calls have no effect. */
     void left();
 }

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The views without subscribers, kept for clients that poll. Nothing counts them, so the garbage collector may drop them. One thread. */
+/**
+ * The views without subscribers, kept for clients that poll. They are outside the memory budget, so the garbage
+ * collector may drop them. Not thread-safe.
+ */
 final class IdleViews {
     private static final int VIEWS_KEPT = 16;
     private static final int NAMES_KEPT = 32;

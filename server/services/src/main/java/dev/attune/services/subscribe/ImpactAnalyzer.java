@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Which instances a file reaches: directly, or by way of what imports it. */
+/** Finds the instances that a file affects, directly or through imports. */
 public final class ImpactAnalyzer {
     // With many canary rules, every instance can have its own selection.
     private static final int CACHE_BYTES = 2 << 20;
@@ -35,7 +35,7 @@ public final class ImpactAnalyzer {
         this.cache = new FileCache(files, GUARANTEED_PERCENT);
     }
 
-    /** Completes with the instances that any of these files of one environment would touch. */
+    /** Completes with the instances that any of these files of one environment would affect. */
     public CompletableFuture<List<InstanceRecord>> findTouched(List<Coordinate> files, List<InstanceRecord> instances) {
         Map<String, List<InstanceRecord>> byApplication = new TreeMap<>();
         for (InstanceRecord each : instances)
@@ -71,7 +71,7 @@ public final class ImpactAnalyzer {
                 .toList();
         if (used.isEmpty()) return List.of();
         ApplicationState state = state(application, read, cache);
-        // Instances that look the same way see the same, so a whole fleet is looked at once.
+        // Instances with equal lookup parameters get the same files, so each combination is evaluated once.
         Map<Looks, Boolean> known = new HashMap<>();
         List<InstanceRecord> touched = new ArrayList<>();
         long knownBytes = 0;
@@ -98,7 +98,7 @@ public final class ImpactAnalyzer {
         return state;
     }
 
-    /** Where an instance looks, and what of it is only for some. */
+    /** The parameters that determine an instance's files: its overlays, file names and canary releases. */
     private record Looks(String cluster, String dataCenter, List<String> files, CanarySelection selection) {
         static Looks of(ApplicationState state, InstanceRecord instance) {
             InstanceRecord.Spec spec = instance.spec();
@@ -114,7 +114,7 @@ public final class ImpactAnalyzer {
         if (place < 0) return false;
         FileName name = new FileName(file.application(), file.file());
         if (file.application().equals(state.application()) && view.sees(file.file())) {
-            // A cluster that is looked in before this one hides the change.
+            // An overlay with higher precedence hides the change.
             int winner = contents.cluster(file.file()).map(clusters::indexOf).orElse(Integer.MAX_VALUE);
             if (place <= winner) return true;
         }

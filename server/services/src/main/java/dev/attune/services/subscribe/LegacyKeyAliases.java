@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps programs working that ask for keys of maps by the names of the first release: beside {@code texts[404]} and
- * {@code routes[/api]} they find {@code texts.404} and {@code routes.[/api]}.
+ * Adds aliases for applications that read map keys by the names that the first version of Attune used. For example,
+ * {@code texts[404]} and {@code routes[/api]} are also available as {@code texts.404} and {@code routes.[/api]}.
  */
 final class LegacyKeyAliases {
     private static final Pattern INDEX = Pattern.compile("\\[[0-9]+]");
 
     private LegacyKeyAliases() {}
 
-    /** The keys, and those whose names were others once under these too. */
+    /** Returns the keys plus their legacy aliases. */
     static @Nullable Map<String, String> beside(@Nullable Map<String, String> keys) {
         if (keys == null) return null;
         NavigableSet<String> firstElements = new TreeSet<>();

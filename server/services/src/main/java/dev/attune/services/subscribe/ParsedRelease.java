@@ -20,11 +20,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One release, parsed once.
+ * One parsed release.
  *
- * @param content as an instance sees it that imports nothing, its placeholders as they are written
- * @param layer its part in others; null when it has no keys
- * @param written for readers that parse texts themselves
+ * @param content the file without its imports, and with unresolved placeholders
+ * @param layer its keys for merging with other files; null if it has no keys
+ * @param written the unresolved form, for readers that parse the content themselves
  */
 record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer written) {
     static final long TEXT_WEIGHT = 2;
@@ -66,7 +66,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
                 LegacyKeyAliases.beside(layer == null ? keys : layer.keys()));
         boolean fixed = !pieces.isEmpty() && stored.fixed();
         Map<String, String> replaced = new LinkedHashMap<>(pieces);
-        // Those of documents for certain profiles are in no key.
+        // Secrets in profile-specific documents are not among the keys.
         if (document != null && keys != null && document.values().size() > keys.size())
             for (String value : document.values())
                 for (String token : Secrets.tokens(value)) replaced.put(token, token);
@@ -80,7 +80,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
         try {
             return stored.parse(file.file(), limits);
         } catch (InvalidDocumentException e) {
-            // Written before the present rules: the text is the truth, the keys only an index of it.
+            // The release predates the current validation rules. Its content is still served, without keys.
             return null;
         }
     }
@@ -90,12 +90,12 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
         try {
             return Layer.of(file, stored.release().number(), keys, pieces, stored.fixed());
         } catch (IllegalArgumentException e) {
-            // As above: written before imports were checked.
+            // The release predates the validation of imports.
             return null;
         }
     }
 
-    /** Whether a value may be another than it is written, so that it depends on what else its reader gets. */
+    /** Returns whether a value needs resolving, and may therefore depend on the reader's other files. */
     boolean refers() {
         return layer != null && !layer.keys().values().stream().allMatch(Placeholders::isPlain);
     }

@@ -3,15 +3,15 @@ package dev.attune.services.subscribe;
 import dev.attune.access.FilePermissions;
 
 /**
- * How a subscriber is shown what it gets.
+ * The options that determine how content is presented to a subscriber.
  *
- * @param rights the secret values that they may read are shown, others masked
+ * @param rights the permissions that decide which secrets are revealed; the others are masked
  * @param asWritten whether it gets layers and resolves placeholders itself
  * @param takesFolders whether it accepts file names with folders
  * @param takesPolicies whether it gets policy files that it has not named
  */
 record Reader(FilePermissions rights, boolean asWritten, boolean takesFolders, boolean takesPolicies) {
-    /** Sees no secret value, and nothing that is left to resolve. */
+    /** A reader that gets masked secrets and resolved placeholders. */
     static final Reader PLAIN = new Reader(FilePermissions.NONE, false, true, false);
 
     Reader {

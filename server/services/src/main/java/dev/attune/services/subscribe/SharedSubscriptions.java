@@ -42,8 +42,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Subscriptions over the keyspace: the subscribers of one application share one watch, one parsed state and, when they
- * look the same way, one encoded form of each update.
+ * Implements subscriptions on the keyspace. The subscribers of one application share one watch and one parsed state.
+ * Those with the same view also share the encoded form of each update.
  */
 public final class SharedSubscriptions implements SubscriptionService {
     private static final long LINGER_SECONDS = 5;
@@ -69,8 +69,8 @@ public final class SharedSubscriptions implements SubscriptionService {
     }
 
     /**
-     * @param workers as above
-     * @param secrets opens secret values for those who may read them
+     * @param workers see {@link #SharedSubscriptions(Keyspace, Executor)}
+     * @param secrets decrypts secret values for callers that may read them
      */
     public SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets) {
         this(keyspace, workers, secrets, MemoryBudget.ofHeap());
@@ -86,7 +86,10 @@ public final class SharedSubscriptions implements SubscriptionService {
                 CompletableFuture.delayedExecutor(LINGER_SECONDS, TimeUnit.SECONDS, workers));
     }
 
-    /** @param later ends the following of an application whose last subscriber has gone; never on the calling thread */
+    /**
+     * @param later stops watching an application some time after its last subscriber has left; must not run tasks on
+     *     the calling thread
+     */
     SharedSubscriptions(Keyspace keyspace, Executor workers, Secrets secrets, MemoryBudget memory, Executor later) {
         this.cache = new FileCache(memory.files());
         this.memory = memory;
@@ -109,7 +112,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         }));
     }
 
-    /** A subscription keeps the result until it ends. */
+    /** Evaluated once for each subscription, so a later change of the compatibility level does not affect it. */
     private boolean deliversPolicies() {
         return !keyspace.compatibilityLevel().enables(Behavior.POLICY_FILES_BY_NAME);
     }
@@ -266,7 +269,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         return new EffectiveFiles(read.revision(), files);
     }
 
-    /** How many applications are followed. */
+    /** Returns the number of watched applications. */
     public int applicationCount() {
         return followers.size();
     }
@@ -275,7 +278,10 @@ public final class SharedSubscriptions implements SubscriptionService {
         return new ApplicationFollower(name.environment, name.application, keyspace, workers, secrets, cache, memory);
     }
 
-    /** Clients that poll are back at once, and the application would be read and parsed anew for each request. */
+    /**
+     * Releases a follower, if possible after a delay. Polling clients return at once, and each request would otherwise
+     * read and parse the application again.
+     */
     private void leave(Application application) {
         followers.computeIfPresent(application, (name, shared) -> {
             if (shared.holders > 1 || !lingering.tryAcquire()) return shared.released();
@@ -302,7 +308,7 @@ public final class SharedSubscriptions implements SubscriptionService {
             this.follower = follower;
         }
 
-        /** With one holder less; null, and stopped, when that was the last. */
+        /** Decrements the reference count. At zero, stops the follower and returns null. */
         @Nullable Shared released() {
             if (--holders > 0) return this;
             follower.stop();

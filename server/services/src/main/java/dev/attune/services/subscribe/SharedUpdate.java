@@ -17,8 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One update for every subscriber that sees the same thing, so each of its wire forms is made once. Safe to share
- * between threads.
+ * An update shared by all subscribers that get the same content, so that its wire formats are cached for all of them.
+ * Thread-safe.
  */
 public final class SharedUpdate implements SubscriptionMessage {
     // Two strings and an entry in each of two maps.
@@ -65,7 +65,7 @@ public final class SharedUpdate implements SubscriptionMessage {
         return update;
     }
 
-    /** As {@link ConfigCodec} writes it; made at most once in most cases. */
+    /** Returns the cached {@link ConfigCodec} encoding. Concurrent first calls may each compute it. */
     public Bytes encoded() {
         Bytes bytes = encoded;
         if (bytes == null) {
@@ -75,7 +75,7 @@ public final class SharedUpdate implements SubscriptionMessage {
         return bytes;
     }
 
-    /** The one text form, for server-sent events: made by the first caller's {@code render}, kept for all. */
+    /** Returns the text for server-sent events. The result of the first caller's {@code render} is cached for all. */
     Bytes text(Function<SharedUpdate, Bytes> render) {
         Bytes made = text;
         if (made == null) {

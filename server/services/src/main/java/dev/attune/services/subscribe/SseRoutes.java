@@ -34,9 +34,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Subscriptions as server-sent events: {@code config} with the complete state, {@code change} with what changed,
- * {@code end} when the server gives up. The id of an event is its revision, so a client that reconnects with {@code
- * Last-Event-ID} receives what has changed since.
+ * Subscriptions as server-sent events: {@code config} with the complete state, {@code change} with what changed, {@code
+ * end} when the server ends the subscription. The id of an event is its revision, so a client that reconnects with
+ * {@code Last-Event-ID} receives what has changed since.
  */
 public final class SseRoutes implements Routes {
     private static final int FILES_MAX = 256;
@@ -45,10 +45,10 @@ public final class SseRoutes implements Routes {
     private final SubscriptionService subscriptions;
     private final Followers followers;
 
-    /** Where subscribers that say which instance they are are noted. */
+    /** The registry of subscribers that send an instance id. */
     @FunctionalInterface
     public interface Followers {
-        /** One has subscribed. */
+        /** Registers a new subscriber. */
         Follower follows(Principal caller, InstanceSpec spec, Set<String> files);
     }
 
@@ -185,7 +185,7 @@ public final class SseRoutes implements Routes {
             long revision = Long.parseLong(last.get());
             if (revision >= 0) return revision;
         } catch (NumberFormatException e) {
-            // Reported below, without repeating what was sent.
+            // Reported below, without echoing the input.
         }
         throw new AttuneException(
                 ErrorCode.INVALID_ARGUMENT, "Last-Event-ID: not a revision (expected: the id of an event)");

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One subscription. Its state belongs to its follower's lane; {@link #resume} and {@link #close} are for any thread. */
+/**
+ * One subscription. Its state is confined to its follower's lane. Any thread may call {@link #resume} and {@link
+ * #close}.
+ */
 final class Subscriber implements SubscriptionService.Subscription {
     private static final Logger LOG = LoggerFactory.getLogger(Subscriber.class);
 
@@ -25,11 +28,11 @@ final class Subscriber implements SubscriptionService.Subscription {
     private volatile boolean closed;
     // Whether its application is served as large work.
     volatile boolean large;
-    // Lane only. The revision it must at least be shown when it starts.
+    // Lane only. The minimum revision of its first update.
     long target;
     // Lane only. True once it was served for the first time.
     boolean started;
-    // Lane only. True while it has missed an update and is owed the newest complete state.
+    // Lane only. True while it has missed an update and needs the newest complete state.
     boolean behind;
     // Lane only. The encoded size of the update that its sink refused last.
     long refusedBytes;
@@ -71,17 +74,17 @@ final class Subscriber implements SubscriptionService.Subscription {
         }
     }
 
-    /** Offers the next update; what is refused is owed as a complete state. */
+    /** Offers the next update. If the sink refuses it, the subscriber gets the complete state later. */
     void tell(SharedUpdate update) {
         if (!behind) catchUp(update);
     }
 
-    /** Offers what a rollout asks; returns whether it is gone. */
+    /** Offers a directive. Returns true if the sink accepted it or the subscription is closed. */
     boolean tell(SubscriptionMessage.Directed directed) {
         return closed || offer(directed);
     }
 
-    /** Offers what it is owed. */
+    /** Offers an update even if the subscriber is behind, and records whether the sink refused it. */
     void catchUp(SharedUpdate update) {
         if (closed) return;
         behind = !offer(update);
@@ -98,7 +101,7 @@ final class Subscriber implements SubscriptionService.Subscription {
         try {
             return sink.offer(message);
         } catch (RuntimeException e) {
-            // The boundary to other protocols: a broken sink ends its own subscription and no other.
+            // Sinks belong to other protocols. A failing sink must end only its own subscription.
             LOG.warn("event=subscription-sink-failed", e);
             close();
             return true;

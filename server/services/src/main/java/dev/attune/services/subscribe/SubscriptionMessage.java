@@ -9,9 +9,9 @@ public sealed interface SubscriptionMessage
         permits SharedUpdate, SubscriptionMessage.Directed, SubscriptionMessage.Ended {
 
     /**
-     * A rollout asks something; every update up to the directive's revision came before.
+     * A rollout directive. It follows every update up to the directive's revision.
      *
-     * @param update for {@code PREPARE} the one that would come; else null
+     * @param update the proposed update for {@code PREPARE} and {@code DRY_RUN}; otherwise null
      */
     record Directed(Directive directive, @Nullable SharedUpdate update) implements SubscriptionMessage {}
 

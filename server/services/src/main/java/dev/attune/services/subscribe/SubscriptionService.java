@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The configuration of applications for callers, as it is and as it changes: what they may not see is refused at once or
- * left out, and secret values are masked unless they may read them.
+ * Reads and watches the configuration of applications on behalf of callers. Files that a caller may not read are
+ * refused at once or left out, and secrets are masked unless the caller may read them.
  *
- * <p>Callable from any thread; never blocks.
+ * <p>Thread-safe; never blocks.
  */
 public interface SubscriptionService {
     /**
@@ -27,8 +27,8 @@ public interface SubscriptionService {
     Function<SubscriptionSink, Subscription> subscribe(Principal caller, Criteria criteria);
 
     /**
-     * All files of an instance's application, as written, that it would have got at a past revision. Fails with {@code COMPACTED} when
-     * that is no longer kept, and with {@code FUTURE_REVISION} when there is none yet.
+     * Completes with the unresolved files that an instance would have received at a past revision. Fails with {@code
+     * COMPACTED} if that revision is no longer retained, and with {@code FUTURE_REVISION} if it does not exist yet.
      */
     CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision);
 
@@ -41,11 +41,11 @@ public interface SubscriptionService {
             Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode);
 
     /**
-     * What a subscriber wants.
+     * The parameters of a subscription.
      *
      * @param files names of interest; empty for every file of the application
      * @param asWritten whether it takes layers and resolves placeholders itself
-     * @param resumeAfterRevision the last revision the client put in force; 0 to start with the complete state
+     * @param resumeAfterRevision the last revision that the client applied; 0 to start with the complete state
      * @param takesFolders whether it accepts file names with folders, which older SDKs reject
      */
     record Criteria(
@@ -77,14 +77,14 @@ public interface SubscriptionService {
     /** A running subscription. */
     interface Subscription extends AutoCloseable {
         /**
-         * Says that the sink has room again after it refused. What it missed is then sent as one complete state, as
-         * S2 allows.
+         * Reports that the sink accepts messages again after a refusal. The missed updates are then sent as one
+         * complete state, as S2 allows.
          */
         void resume();
 
         /**
-         * Sends what a rollout asks, behind every update up to the directive's revision; of several of one rollout that
-         * wait, the one of the latest step. Only for subscribers that understand directives.
+         * Sends a directive after every update up to its revision. If several directives of one rollout are pending,
+         * only that of the latest step is sent. Only for subscribers that understand directives.
          */
         void direct(Directive directive);
 

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscribers that look in the same places, and their updates, made once for all of them that also get the
- * same gray releases. One thread.
+ * The subscribers with the same {@link ViewKey}, and their updates. An update is built once for all members with the
+ * same canary (gray) releases. Not thread-safe.
  */
 final class View {
     // Distinct revisions that reconnecting clients resume from, between two changes.
@@ -39,7 +39,7 @@ final class View {
     /** The position from which a subscriber is notified. */
     private record Resume(CanarySelection selection, long earlier) {}
 
-    /** What would change for whom. */
+    /** The cache key for the update from one selection to another. */
     private record Switch(CanarySelection now, CanarySelection then) {}
 
     /** A proposal for the members with these canary releases. */
@@ -55,7 +55,7 @@ final class View {
         return shown.apply(update);
     }
 
-    /** Forgets what was made from an older state. */
+    /** Clears the updates that were built from an older state. */
     void stateMoved() {
         made.values().forEach(FileCache.Slot::clear);
         made.clear();
@@ -79,7 +79,7 @@ final class View {
         return slot == null ? null : slot.get();
     }
 
-    /** The update that would come if the rollout switched everybody now; without files when nothing would change. */
+    /** Returns the update that the rollout's switch would cause now. It has no files if nothing would change. */
     SharedUpdate afterSwitch(ApplicationState state, Subscriber member, long rollout) {
         Switch one = new Switch(state.selection(member.instance), state.selectionAfter(member.instance, rollout));
         return cached(
@@ -115,7 +115,7 @@ final class View {
         return cached(from, from.selection.estimateBytes(), () -> state.since(key, from.selection, from.earlier));
     }
 
-    /** Tells each member what changed for it after {@code earlier} among these files. */
+    /** Sends each member its changes to these files after revision {@code earlier}. */
     void tell(ApplicationState state, Collection<String> names, long earlier) {
         // Members with equal selections share an update, which is dropped before the next one is built.
         Map<Integer, List<Subscriber>> groups = new LinkedHashMap<>();
@@ -128,7 +128,7 @@ final class View {
     private void tell(List<Subscriber> group, ApplicationState state, Collection<String> names, long earlier) {
         Map<CanarySelection, Supplier<Optional<SharedUpdate>>> changes = new HashMap<>();
         for (Subscriber member : group) {
-            // It gets the complete state when it has room again.
+            // It gets the complete state when its sink accepts messages again.
             if (member.behind || member.isClosed()) continue;
             member.serve(() -> changes.computeIfAbsent(
                             state.selection(member.instance),

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What decides which contents a subscriber sees: all with an equal key see the same.
+ * The parameters that determine a subscriber's content, apart from canary releases.
  *
- * @param clusters where to look, the first that has a file wins
+ * @param clusters the overlays in lookup order; the first that has a file supplies it
  * @param files names of interest; empty for all
- * @param reader how it is shown
+ * @param reader how the content is presented
  */
 record ViewKey(List<String> clusters, Set<String> files, Reader reader) {
     /** A view in which secret values are masked and placeholders resolved. */

@@ -31,9 +31,10 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The unreleased edits of namespaces. A caller has one change per file, from the first edit until the change is released or rejected. A
- * second change would have the same base release, so the release of the first would outdate it. An edit of a submitted change therefore
- * waits for its release, or else reopens it. Callable from any thread; never blocks.
+ * The unreleased edits of namespaces. A caller has one change per file, from the first edit until the change is
+ * released or rejected. A second change would have the same base release, so the release of the first would outdate it.
+ * An edit of a submitted change therefore waits for its release, or else reopens it. Thread-safe. The methods block, so
+ * call them on a worker thread.
  */
 final class Drafts {
     private static final int ATTEMPTS_MAX = 64;
@@ -61,10 +62,10 @@ final class Drafts {
     }
 
     /**
-     * The text of a file as its next release would be.
+     * The content that a file's next release would have.
      *
      * @param version has no change if nothing waits to be released
-     * @param base the release that it goes on from; 0 for none
+     * @param base the release that the draft is based on; 0 for none
      */
     record Draft(DraftVersion version, long base, Bytes text) {}
 

@@ -27,11 +27,13 @@ import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 
 /**
- * Apollo's namespaces as files. A namespace has a file of its own application, the public file of that name of another one,
- * or both, and then the own one wins key by key. Names count in any letter case. Callable from any thread; never blocks.
+ * Maps Apollo's namespaces to files. A namespace consists of the application's own file, another application's public
+ * file of that name, or both. The keys of the application's own file take precedence. Names are case-insensitive.
+ *
+ * <p>Thread-safe. The lookups block, so they run on worker threads and return futures.
  */
 final class Namespaces {
-    /** Under which clients get the text of a file that is no list of properties. */
+    /** The key under which clients get the content of a file that is not a properties file. */
     static final String CONTENT = "content";
 
     private static final String PROPERTIES = ".properties";
@@ -49,7 +51,7 @@ final class Namespaces {
         this.followed = followed;
     }
 
-    /** The file that a namespace is called after, in the letters that the client uses. */
+    /** Returns the file name for a namespace, in the client's letter case. */
     static String fileOf(String namespace) {
         String name = stripSuffix(namespace);
         return WHOLE_TEXT.matcher(name).matches() ? name : name + PROPERTIES;
@@ -60,7 +62,7 @@ final class Namespaces {
         return isProperties(namespace) ? namespace.substring(0, namespace.length() - PROPERTIES.length()) : namespace;
     }
 
-    /** Whether the items of such a file are its keys; of any other the text is one item. */
+    /** Returns whether the file's keys are its items. Any other file has one item with its whole content. */
     static boolean isProperties(String file) {
         return file.toLowerCase(Locale.ROOT).endsWith(PROPERTIES);
     }
@@ -123,10 +125,10 @@ final class Namespaces {
     }
 
     /**
-     * What an instance gets of a namespace.
+     * A namespace as one instance gets it.
      *
-     * @param cluster where the strongest file was found
-     * @param releaseKey names the releases that it is made of
+     * @param cluster the overlay of the file with the highest precedence
+     * @param releaseKey identifies the releases that it consists of
      * @param updates by application, for the list of instances
      */
     record Served(String cluster, String releaseKey, Map<String, ConfigUpdate> updates) {
@@ -193,7 +195,7 @@ final class Namespaces {
         return written;
     }
 
-    /** Follows what the instance gets of one file, from behind a revision on; 0 for the present state first. */
+    /** Watches one file for an instance, starting after revision {@code after}; 0 sends the current state first. */
     SubscriptionService.Subscription follow(
             ApolloCaller asker, Coordinate file, long after, FollowedFiles.Listener listener) {
         return followed.follow(asker.caller(), asker.as(file.application()), Set.of(file.file()), after, listener);

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Reads and writes {@link ConfigMetadata}. Thread-safe; never blocks. */
+/**
+ * Reads and writes {@link ConfigMetadata}. Thread-safe. {@code read}, {@code readAll} and {@code storeAfter} block, so
+ * call them on a worker thread.
+ */
 final class MetadataStore {
 
     private final SettingsService settings;

@@ -3,13 +3,14 @@ package dev.attune.consensus;
 import java.util.Optional;
 
 /**
- * What one member knows of the log at one moment; only a hint about the others.
+ * One member's view of the log at one moment. What it says about other members may be stale.
  *
- * @param term Raft term, or round of the Paxos ballot; rises at each election, so it fences whoever led before
- * @param committedIndex highest index this member knows committed
- * @param appliedIndex highest index this member has applied; at most {@code committedIndex}
- * @param firstIndex lowest index still in this member's log; what lies before is in the snapshot
- * @param lastIndex highest index in this member's log, committed or not
+ * @param term the Raft term, or the round of the Paxos ballot; increases with each election, so it fences earlier
+ *     leaders
+ * @param committedIndex the highest index that this member knows to be committed
+ * @param appliedIndex the highest index that this member has applied; at most {@code committedIndex}
+ * @param firstIndex the lowest index still in this member's log; earlier entries are in the snapshot
+ * @param lastIndex the highest index in this member's log, committed or not
  */
 public record LogStatus(
         MemberId self,
@@ -21,17 +22,17 @@ public record LogStatus(
         long committedIndex,
         long appliedIndex,
         Membership membership) {
-    /** What a member does for the log at the moment. */
+    /** A member's current role. */
     public enum Role {
         LEADER,
         FOLLOWER,
         CANDIDATE,
         LEARNER,
-        /** It votes, or will, and keeps no state: it can neither lead nor be read from. */
+        /** Votes, or will once it is promoted, but stores no state. It can neither lead nor serve reads. */
         WITNESS,
-        /** Its log is damaged: it neither votes nor acknowledges until it has fetched everything anew (G7). */
+        /** Has a corrupt log, and neither votes nor acknowledges until it has recovered from the others (G7). */
         REPAIRING,
-        /** Stopped after a fatal error or removed; it will not take part again without a restart. */
+        /** Stopped after a fatal error, or removed. It does not take part again without a restart. */
         FAILED
     }
 

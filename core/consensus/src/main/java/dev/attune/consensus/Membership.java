@@ -4,10 +4,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Who takes part: voters decide, learners only follow.
+ * The members of a group. Voters decide, and learners only replicate.
  *
- * @param voters whose majority decides; empty only before a member has joined
- * @param witnesses those of both that keep no state: they vote or will, and never lead
+ * @param voters the members whose majority decides; empty only before a member has joined
+ * @param witnesses the voters and learners that store no state and never lead
  */
 public record Membership(SortedSet<MemberId> voters, SortedSet<MemberId> learners, SortedSet<MemberId> witnesses) {
     public Membership {
@@ -18,7 +18,7 @@ public record Membership(SortedSet<MemberId> voters, SortedSet<MemberId> learner
             if (voters.contains(id)) throw new IllegalArgumentException("member: " + id + " is voter and learner");
     }
 
-    /** Without witnesses. */
+    /** Creates a membership without witnesses. */
     public Membership(SortedSet<MemberId> voters, SortedSet<MemberId> learners) {
         this(voters, learners, new TreeSet<>());
     }
@@ -30,7 +30,7 @@ public record Membership(SortedSet<MemberId> voters, SortedSet<MemberId> learner
         return keepers;
     }
 
-    /** Nobody: what a member starts with that waits to be added by the leader. */
+    /** Returns the empty membership, with which a member starts when it waits for the leader to add it. */
     public static Membership none() {
         return new Membership(new TreeSet<>(), new TreeSet<>());
     }

@@ -8,14 +8,14 @@ public sealed interface MembershipChange {
     record AddLearner(MemberId member) implements MembershipChange {}
 
     /**
-     * The same for a member that keeps no state: it will vote and never lead or be read from. Engines without such
-     * members refuse with FAILED_PRECONDITION.
+     * Adds a learner that stores no state. It can become a voter, but never leads or serves reads. Engines without
+     * witnesses refuse with FAILED_PRECONDITION.
      */
     record AddWitness(MemberId member) implements MembershipChange {}
 
     /** Gives a learner that has caught up a vote; refused with FAILED_PRECONDITION while it lags. */
     record Promote(MemberId member) implements MembershipChange {}
 
-    /** Takes a voter or learner out; its id is never used again. */
+    /** Removes a voter or learner; its id is never used again. */
     record Remove(MemberId member) implements MembershipChange {}
 }

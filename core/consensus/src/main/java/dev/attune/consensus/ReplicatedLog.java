@@ -3,20 +3,20 @@ package dev.attune.consensus;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One member's end of a log that all members agree on. Implemented by each engine; declared for the server.
+ * One member's interface to the replicated log. Each consensus engine implements it.
  *
- * <p>Every method may be called from any thread and returns at once. Futures complete on an engine thread: callers
- * must not block in their callbacks. All failures are {@link dev.attune.model.AttuneException}s, and the code says
- * what became of a proposal: {@code OUTCOME_UNKNOWN} means it may still be applied, every other code that it
- * certainly was not and never will be (G4).
+ * <p>Every method may be called from any thread and, except for {@link #close}, returns at once. Futures complete on an
+ * engine thread, so callbacks must not block. All failures are {@link dev.attune.model.AttuneException}s, whose code
+ * gives the outcome of a proposal: {@code OUTCOME_UNKNOWN} means that it may still be applied, and every other code
+ * that it was not and never will be (G4).
  */
 public interface ReplicatedLog extends AutoCloseable {
     /**
-     * Appends {@code command} and completes with what {@link StateMachine#apply} returned for it on this member: then
-     * it is fsynced on a majority (G5) and applied here. Takes ownership of the array, which must not be empty.
+     * Appends {@code command} and completes with what {@link StateMachine#apply} returned for it on this member. By
+     * then it is fsynced on a majority (G5) and applied here. Takes ownership of the array, which must not be empty.
      *
-     * <p>Only the leader accepts; others fail with NOT_LEADER. More than the engine can queue fails with OVERLOADED.
-     * While this member's disk is almost full every command fails with NO_SPACE; reads and elections go on.
+     * <p>Only the leader accepts proposals; other members fail with NOT_LEADER. A full queue fails with OVERLOADED.
+     * While this member's disk is almost full every command fails with NO_SPACE; reads and elections continue.
      */
     CompletableFuture<byte[]> propose(byte[] command);
 
@@ -27,12 +27,12 @@ public interface ReplicatedLog extends AutoCloseable {
      */
     CompletableFuture<Long> readBarrier();
 
-    /** This member's present view. */
+    /** Returns this member's current view of the log. */
     LogStatus status();
 
     /**
-     * Carries out one change, on the leader only; completes when it is committed. Addresses are the transport's
-     * matter and must be known to it before.
+     * Executes one change, on the leader only, and completes when it is committed. The transport must already know the
+     * member's address.
      */
     CompletableFuture<Void> changeMembership(MembershipChange change);
 
@@ -40,8 +40,8 @@ public interface ReplicatedLog extends AutoCloseable {
     CompletableFuture<Void> transferLeadership(MemberId to);
 
     /**
-     * Writes a snapshot now and cuts the log behind it; completes with the snapshot's index. A failure changes nothing:
-     * the next one tries again.
+     * Writes a snapshot now, compacts the log, and completes with the snapshot's index. A failure changes nothing, and
+     * the next snapshot tries again.
      */
     CompletableFuture<Long> snapshot();
 

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * What the log drives: the same commands in the same order give the same state on every member (G8).
+ * The replicated state machine. The same commands in the same order give the same state on every member (G8).
  *
  * <p>The engine calls {@link #apply}, {@link #freeze} and {@link #restore} from one thread at a time, never
  * concurrently with each other. An exception from any of them is fatal to the member: it stops rather than diverge.
@@ -25,21 +25,21 @@ public interface StateMachine {
     List<byte[]> apply(List<Committed> batch);
 
     /**
-     * A consistent view of the state as it is now; cheap, written out later from another thread. An
-     * {@link dev.attune.model.AttuneException} says that there is none now, for lack of disk space for instance, and is
-     * not fatal: the engine asks again later.
+     * Returns a consistent view of the current state. This is cheap, because another thread writes the view later. An
+     * {@link dev.attune.model.AttuneException} means that no view is available now, for example for lack of disk space.
+     * It is not fatal: the engine retries later.
      */
     Frozen freeze();
 
     /** Replaces the whole state by what {@link Frozen#writeTo} wrote on some member. */
     void restore(InputStream snapshot) throws IOException;
 
-    /** About how many bytes a snapshot would have; 0 when that is too little to matter. Called between batches. */
+    /** Returns the approximate size of a snapshot in bytes; 0 if it is negligible. Called between batches. */
     default long stateBytes() {
         return 0;
     }
 
-    /** Tells that this member began or ceased to lead; called from an engine thread, must not block. */
+    /** Reports that this member gained or lost leadership. Called from an engine thread; must not block. */
     void leadershipChanged(boolean leading, long term);
 
     /**
@@ -54,7 +54,7 @@ public interface StateMachine {
         /** The index of the last entry in the view. */
         long index();
 
-        /** Writes the view; the stream's own layer adds checksums and an end mark. */
+        /** Writes the view. The stream adds checksums and an end marker. */
         void writeTo(OutputStream out) throws IOException;
 
         @Override

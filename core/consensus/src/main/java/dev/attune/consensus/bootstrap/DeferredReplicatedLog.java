@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A member's end of a log whose engine starts later; until then the member follows nobody and refuses everything. */
+/** A log whose engine starts later. Until then, it reports a follower without a leader and refuses all requests. */
 final class DeferredReplicatedLog implements ReplicatedLog {
     private final MemberId self;
     private final Membership voters;

@@ -1,22 +1,22 @@
 package dev.attune.consensus.bootstrap;
 
-/** What a member says to one that starts with an empty disk. The order is that of the wire. */
+/** A member's response to a peer that starts with an empty disk. Wire-stable: the ordinal is the wire number. */
 public enum DiskIdResponse {
-    /** I have noted your disk, and I had not voted yet when I did. */
+    /** The responder has recorded the requester's disk, and had not voted when it did so. */
     TOGETHER,
-    /** I have noted your disk, and know of no other one you ever had. */
+    /** The responder has recorded the requester's disk, and knows of no earlier one. */
     NOTED,
-    /** You had another disk, or may have had one: what you promised is lost with it. */
+    /** The requester had, or may have had, another disk. Its promises were lost with that disk. */
     OTHER_DISK,
-    /** The same, and without your vote I cannot help you: there are only the two of us. */
+    /** Like {@link #OTHER_DISK}, but these two are the only voters, so the responder has no quorum for a recovery. */
     OTHER_DISK_OF_TWO;
 
-    /** Whether the member that asked may be new as far as this one knows. */
+    /** Returns whether the requester may be a new member, as far as the responder knows. */
     boolean isNoted() {
         return this == TOGETHER || this == NOTED;
     }
 
-    /** What is not known is taken for the worst. */
+    /** Decodes a response. An unknown value counts as the worst case, {@link #OTHER_DISK}. */
     static DiskIdResponse of(int ordinal) {
         return ordinal >= 0 && ordinal < values().length ? values()[ordinal] : OTHER_DISK;
     }

@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a member's engine as soon as it is certain what an empty disk means: at once, unless the disk is empty and there are
- * other voters to ask. Also answers those that ask.
+ * Starts a member's engine. If the disk is empty and there are other voters, it first asks them whether the member is
+ * new or has lost its data. It also responds to such requests from other members.
  */
 public final class FirstStart {
     private static final Logger LOG = LoggerFactory.getLogger(FirstStart.class);
     private static final String LOG_DIRECTORY = "log";
     private static final long PAUSE_MILLIS = 100;
-    // Nothing waits for the rest any more.
+    // The retry interval after the decision, when nothing waits for the remaining responses.
     private static final long LATER_PAUSE_MILLIS = 5_000;
     private static final int ANSWER_BYTES = 1 + Long.BYTES;
 
@@ -45,7 +45,7 @@ public final class FirstStart {
     private final ScheduledExecutorService worker;
     private final DeferredReplicatedLog log;
 
-    // Below: the worker's own, once this has started.
+    // After startup, only the worker thread accesses the fields below, unless they are volatile.
     private @Nullable PeerDiskRegistry book;
     private final Set<MemberId> asked = new HashSet<>();
     private volatile boolean decided;
@@ -53,13 +53,13 @@ public final class FirstStart {
     private boolean waitLogged;
 
     /**
-     * What is known of a member before its engine starts.
+     * The settings of a member before its engine starts.
      *
-     * @param voters the first ones of the group; empty when the member waits to be added
-     * @param directory of the engine, which keeps its log in {@code log} below it
+     * @param voters the initial voters of the group; empty if the member waits to be added
+     * @param directory the engine's directory, with its log in the subdirectory {@code log}
      * @param begun whether the member took part before
-     * @param patience how long silent members are waited for when a majority is there
-     * @param loneSurvivorHelps whether of two members one can bring back the other
+     * @param patience how long to wait for unresponsive members once a majority is present
+     * @param loneSurvivorHelps whether, in a group of two, one member can restore the other
      */
     public record Settings(
             MemberId self,
@@ -72,7 +72,9 @@ public final class FirstStart {
     /** Starts the engine. */
     @FunctionalInterface
     public interface Engine {
-        /** @param begun whether the member took part before: what is not on its disk is then lost, and no beginning */
+        /**
+         * @param begun whether the member took part before, in which case missing files mean data loss
+         */
         ReplicatedLog start(boolean begun) throws IOException;
     }
 
@@ -94,9 +96,10 @@ public final class FirstStart {
     }
 
     /**
-     * Starts a member; when its disk is empty it first asks the others, and votes or comes back as they know it.
+     * Starts a member. If its disk is empty, the responses of the other members decide whether it votes as a new member
+     * or recovers first.
      *
-     * @param onFatal is called if the engine cannot start after that
+     * @param onFatal called if the engine cannot start after that decision
      */
     public static ReplicatedLog start(
             Settings settings, DiskIdRpc questions, Engine engine, BiConsumer<String, Throwable> onFatal)
@@ -133,7 +136,7 @@ public final class FirstStart {
         return settings.directory().resolve(LOG_DIRECTORY);
     }
 
-    // ---- answering
+    // ---- handling requests
 
     private CompletableFuture<byte[]> answer(MemberId from, byte[] question) {
         if (question.length != Long.BYTES)
@@ -181,9 +184,12 @@ public final class FirstStart {
         book = more;
     }
 
-    // ---- asking
+    // ---- sending requests
 
-    /** Asks until all disks are known: the more members know one, the fewer have to answer when it is lost. */
+    /**
+     * Queries the peers until all their disks are known. The more members know a disk, the fewer have to respond when
+     * it is lost.
+     */
     private void round() {
         PeerDiskRegistry mine = book;
         if (mine == null) return;
@@ -217,7 +223,7 @@ public final class FirstStart {
         asked.remove(other);
         if (answer == null) return;
         try {
-            // A member that does not know the question has voted since before disks were noted.
+            // A member that does not support the request was voting before disk ids were recorded.
             boolean older = answer.length != ANSWER_BYTES;
             ByteBuffer words = ByteBuffer.wrap(answer);
             DiskIdResponse said = older ? DiskIdResponse.OTHER_DISK : DiskIdResponse.of(words.get());
@@ -227,7 +233,7 @@ public final class FirstStart {
             if (said == DiskIdResponse.OTHER_DISK_OF_TWO && !settings.loneSurvivorHelps()) refuse(other);
             else settle();
         } catch (IOException e) {
-            // Later it is only noted for the others' sake, and asked for again.
+            // After the decision, the id is recorded only for the peer's benefit, and is requested again.
             if (!decided) fail("the disk of " + other + " could not be noted", e);
         }
     }
@@ -255,7 +261,7 @@ public final class FirstStart {
         }
     }
 
-    /** From here on a missing log is a lost one. */
+    /** Records that the member has started. From now on, a missing log means data loss. */
     private void begin() throws IOException {
         Files.createDirectories(logFiles());
         file.sync();
@@ -264,7 +270,7 @@ public final class FirstStart {
         file.write(book);
     }
 
-    /** The engine finds a member that took part before and has nothing. */
+    /** Prepares the files so that the engine finds a former member without data, and recovers it. */
     private void forget() throws IOException {
         LOG.warn("event=empty-disk reason=\"the others know this member by another disk\" next=\"fetch everything\"");
         PeerDiskRegistry mine = book;
@@ -286,7 +292,7 @@ public final class FirstStart {
         fail(way, new IOException(way));
     }
 
-    /** On a thread of its own, which may close this member. */
+    /** Reports a fatal error on a new thread, so that the handler may close this member. */
     private void fail(String reason, Throwable cause) {
         decided = true;
         Thread reporter = new Thread(() -> onFatal.accept(reason, cause), "attune-first-start-fatal");
@@ -298,7 +304,7 @@ public final class FirstStart {
         try {
             worker.execute(task);
         } catch (RejectedExecutionException e) {
-            // Closed meanwhile; whoever asked gets no answer in time.
+            // Closed meanwhile; the requester times out.
         }
     }
 

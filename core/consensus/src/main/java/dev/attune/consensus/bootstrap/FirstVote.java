@@ -8,34 +8,39 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whether a member with an empty disk may vote: only when it never did.
+ * Decides whether a member with an empty disk may vote, which is safe only if it has never voted.
  *
- * <p>Let n be the number of first voters. Whoever begins has had its disk noted by at least n/2 others, rounded down. So
- * when n/2 others, rounded up, note a disk and know of no other one, there was none: of the n-1 others there are, one would
- * be in both groups. With an odd n one less has to do when the rest does not come, since that is a majority already; but
- * only if none of them had voted when it noted the disk. Then all that may have been decided before was decided by members
- * that are down now: until everybody has been there once, a lost disk and a member that is down can be one too many.
+ * <p>Let n be the number of initial voters. Before a member starts voting, at least floor(n/2) others have recorded its
+ * disk. So if ceil(n/2) others record a disk and know of no earlier one, there was none: among the n-1 others, the two
+ * groups would intersect.
+ *
+ * <p>For an odd n, one response fewer must suffice if the remaining members do not respond, because that already is a
+ * majority. This applies only if none of the responders had voted when it recorded the disk. Any earlier decision was
+ * then made by members that are down now. So until every member has been up once, one lost disk together with one
+ * member that is down can be one failure too many.
  */
 public final class FirstVote {
     private final SortedSet<MemberId> others;
     private final SortedMap<MemberId, DiskIdResponse> answers = new TreeMap<>();
 
-    /** What a member with an empty disk does. */
+    /** The decision for a member with an empty disk. */
     public enum Decision {
         WAIT,
         /** It is new, and votes. */
         VOTE,
-        /** It has voted and forgotten what: it takes the way back of a member whose log is damaged. */
+        /** It may have voted and lost those votes, so it recovers like a member with a corrupt log. */
         COME_BACK
     }
 
-    /** @param voters the first ones of the group, with the member itself */
+    /**
+     * @param voters the initial voters of the group, including this member
+     */
     public FirstVote(MemberId self, Collection<MemberId> voters) {
         others = new TreeSet<>(voters);
         others.remove(self);
     }
 
-    /** Those that have not answered. */
+    /** Returns the voters that have not responded. */
     public SortedSet<MemberId> silent() {
         SortedSet<MemberId> silent = new TreeSet<>(others);
         silent.removeAll(answers.keySet());
@@ -46,7 +51,9 @@ public final class FirstVote {
         if (others.contains(other)) answers.put(other, answer);
     }
 
-    /** @param patienceOver whether those that are silent have had the time to answer */
+    /**
+     * @param patienceOver whether the timeout for unresponsive voters has expired
+     */
     public Decision decide(boolean patienceOver) {
         int noted = 0;
         int together = 0;

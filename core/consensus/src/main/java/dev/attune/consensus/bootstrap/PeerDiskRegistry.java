@@ -9,17 +9,21 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which disk each member was first seen with, as one member has noted it; durable there. A member whose data is older than
- * such books has none, and takes every disk for another one.
+ * One member's durable record of the disk id that each peer first reported. A member whose data predates this registry
+ * has none, and treats every disk as a replacement.
  *
- * @param disk drawn when this member's disk was empty, never 0
+ * @param disk a random id, generated when this member's disk was empty; never 0
  * @param begun whether this member may have voted
  */
 public record PeerDiskRegistry(long disk, boolean begun, SortedMap<MemberId, Note> notes) {
-    /** The disk of a member that has no book: whatever it says later, it may have had another one. */
+    /** The disk id of a member without a registry. Whatever id it reports later, it may have had another disk. */
     public static final long UNKNOWN = 0;
 
-    /** @param together whether this member had not voted when it noted the disk */
+    /**
+     * The recorded disk of one peer.
+     *
+     * @param together whether this member had not voted when it recorded the disk
+     */
     public record Note(long disk, boolean together) {}
 
     public PeerDiskRegistry {
@@ -27,12 +31,12 @@ public record PeerDiskRegistry(long disk, boolean begun, SortedMap<MemberId, Not
         notes = Collections.unmodifiableSortedMap(new TreeMap<>(notes));
     }
 
-    /** For an empty disk. */
+    /** Returns the registry for an empty disk. */
     public static PeerDiskRegistry ofNew(long disk) {
         return new PeerDiskRegistry(disk == UNKNOWN ? 1 : disk, false, new TreeMap<>());
     }
 
-    /** Notes the disk of a member of which none is known yet. */
+    /** Returns a registry that includes a member's disk. An existing entry is never replaced. */
     public PeerDiskRegistry meet(MemberId member, long itsDisk) {
         if (notes.containsKey(member)) return this;
         SortedMap<MemberId, Note> more = new TreeMap<>(notes);
@@ -40,26 +44,28 @@ public record PeerDiskRegistry(long disk, boolean begun, SortedMap<MemberId, Not
         return new PeerDiskRegistry(disk, begun, more);
     }
 
-    /** What to say to a member that was {@linkplain #meet met}; to be sent once the book is durable. */
+    /**
+     * Returns the response for a member that {@link #meet} has recorded. Send it only after the registry is durable.
+     */
     public DiskIdResponse answer(MemberId member, long itsDisk) {
         Note note = notes.get(member);
         if (note == null || note.disk != itsDisk || itsDisk == UNKNOWN) return DiskIdResponse.OTHER_DISK;
         return note.together ? DiskIdResponse.TOGETHER : DiskIdResponse.NOTED;
     }
 
-    /** The same for a member that votes from now on. */
+    /** Returns this registry for a member that votes from now on. */
     public PeerDiskRegistry asBegun() {
         return new PeerDiskRegistry(disk, true, notes);
     }
 
-    /** The same for a member that learnt that it had voted before, on another disk. */
+    /** Returns this registry for a member that has learned that it voted before, on another disk. */
     public PeerDiskRegistry asReturned() {
         SortedMap<MemberId, Note> later = new TreeMap<>();
         notes.forEach((member, note) -> later.put(member, new Note(note.disk, false)));
         return new PeerDiskRegistry(disk, true, later);
     }
 
-    /** As text: a line for this member, one for each other, and a checksum. */
+    /** Returns the text form: one line for this member, one for each peer, and a checksum. */
     public String write() {
         StringBuilder text = new StringBuilder();
         text.append(begun ? "begun " : "new ").append(Long.toHexString(disk)).append('\n');
@@ -70,7 +76,7 @@ public record PeerDiskRegistry(long disk, boolean begun, SortedMap<MemberId, Not
         return text + "check " + check(text.toString()) + "\n";
     }
 
-    /** What {@link #write} made; null when it is damaged, which is as good as none. */
+    /** Parses the output of {@link #write}. Returns null if it is corrupt, which counts as having no registry. */
     public static @Nullable PeerDiskRegistry read(String text) {
         int last = text.lastIndexOf("check ");
         if (last < 0 || !text.substring(last).equals("check " + check(text.substring(0, last)) + "\n")) return null;

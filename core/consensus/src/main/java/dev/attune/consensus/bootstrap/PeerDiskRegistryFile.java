@@ -10,24 +10,26 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Where a member keeps its {@link PeerDiskRegistry}. */
+/** The file that stores a member's {@link PeerDiskRegistry}. */
 public final class PeerDiskRegistryFile {
     private static final String NAME = "disks";
 
     private final Path directory;
 
-    /** @param directory of the engine; it exists */
+    /**
+     * @param directory the engine's directory, which must exist
+     */
     public PeerDiskRegistryFile(Path directory) {
         this.directory = directory;
     }
 
-    /** Null when there is none, or none that can be read. */
+    /** Returns the registry; null if the file is missing or corrupt. */
     @Nullable PeerDiskRegistry read() throws IOException {
         Path file = directory.resolve(NAME);
         return Files.exists(file) ? PeerDiskRegistry.read(Files.readString(file, StandardCharsets.ISO_8859_1)) : null;
     }
 
-    /** Returns once the book is durable, in the place of the one before. */
+    /** Replaces the registry atomically, and returns once it is durable. */
     public void write(PeerDiskRegistry book) throws IOException {
         Path temporary = directory.resolve(NAME + ".tmp");
         try (FileChannel channel = FileChannel.open(
@@ -44,7 +46,7 @@ public final class PeerDiskRegistryFile {
         sync();
     }
 
-    /** Makes durable what the directory lists. */
+    /** Fsyncs the directory. */
     void sync() throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);

@@ -8,15 +8,16 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Followers that hold entries without knowing that they are committed, and the heartbeat that tells each. It is the one that the
- * library would send later: it names the last entry that the follower has acknowledged, and needs no answer. Safe for all threads.
+ * Tracks followers that have stored entries without knowing that they are committed, and notifies each with a
+ * heartbeat. It is the heartbeat that the library would send later: it names the follower's last acknowledged entry,
+ * and needs no response. Thread-safe.
  */
 final class Acknowledgements {
 
     private final LongSupplier committed;
     private final LongSupplier term;
     private final BiConsumer<MemberId, AppendEntriesRequest> send;
-    // Guarded by this. Each with the commit that its follower knows of.
+    // Guarded by this. Each heartbeat has the commit index that its follower already knows.
     private final Map<MemberId, AppendEntriesRequest> heartbeats = new HashMap<>();
 
     /** @param send must not block */
@@ -26,7 +27,7 @@ final class Acknowledgements {
         this.send = send;
     }
 
-    /** The follower has stored the entries of this request, at least one. */
+    /** Records that a follower has stored the entries of this request, which must have at least one. */
     synchronized void stored(MemberId follower, AppendEntriesRequest append) {
         long last = append.getPrevLogIndex() + append.getEntriesCount();
         AppendEntriesRequest known = heartbeats.get(follower);
@@ -45,9 +46,9 @@ final class Acknowledgements {
                         .build());
     }
 
-    /** Tells those for whom there is news. */
+    /** Sends the commit index to the followers that do not know it yet. */
     void announceCommit() {
-        // In this order: what is committed in a later term may be other entries than those which the followers hold.
+        // Read the index before the term: a later term may commit entries that differ from the followers'.
         long index = committed.getAsLong();
         announce(index, term.getAsLong());
     }

@@ -10,7 +10,7 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the two messages that are frequent, field by field; unknown fields are skipped, never kept. */
+/** Parses the two most frequent messages field by field. Unknown fields are discarded. */
 final class AppendEntriesParser {
     private AppendEntriesParser() {}
 
@@ -37,7 +37,7 @@ final class AppendEntriesParser {
         return request.build();
     }
 
-    /** Null for one that tells of an error, which is rare. */
+    /** Parses a response. Returns null for an error response, which is rare. */
     static @Nullable AppendEntriesResponse answer(CodedInputStream in) throws IOException {
         AppendEntriesResponse.Builder answer = AppendEntriesResponse.newBuilder();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {

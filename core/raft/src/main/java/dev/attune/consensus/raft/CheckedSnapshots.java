@@ -17,8 +17,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library's snapshot directories, with what it notes of each (index, term, members) written a second time in our
- * checked format: its own note has no checksum, and a changed bit in it could change who votes (G7).
+ * The library's snapshot directories, with a second copy of each snapshot's metadata (index, term, members) in our
+ * checksummed format. The library's own copy has no checksum, so a flipped bit could change the voters (G7).
  */
 final class CheckedSnapshots extends LocalSnapshotStorage {
     private static final String NOTE = "members";
@@ -43,7 +43,7 @@ final class CheckedSnapshots extends LocalSnapshotStorage {
         return writer.init(null) ? writer : null;
     }
 
-    /** Refuses a snapshot whose note is not the one that was written. */
+    /** Refuses a snapshot whose metadata differs from the checksummed copy. */
     static void check(String directory, SnapshotMeta meta) throws IOException {
         Path file = Path.of(directory, NOTE);
         try (CheckedSnapshotReader note = SnapshotFiles.read(new FileDisk(), file)) {
@@ -61,7 +61,7 @@ final class CheckedSnapshots extends LocalSnapshotStorage {
 
         @Override
         public boolean saveMeta(SnapshotMeta meta) {
-            // Of a snapshot that is being fetched nothing is here yet; the note comes with it, as it was written.
+            // A snapshot that is being fetched has no files yet. The checksummed copy is fetched with it.
             if (listFiles().isEmpty()) return super.saveMeta(meta);
             try {
                 SnapshotFiles.write(

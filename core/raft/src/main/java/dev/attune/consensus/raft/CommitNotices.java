@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Followers would learn of the last commit only by the next regular heartbeat, and their watches would wait for it; a round of
- * heartbeats tells them now. The next write tells them as well, so while writes follow each other closely the round waits a moment,
- * and is mostly not needed. Callable from any thread; no promise rests on it.
+ * Sends a round of heartbeats to notify followers of the latest commit. Otherwise they, and their watches, would wait
+ * for the next regular heartbeat. The next write also notifies them, so during a burst of writes the round is delayed
+ * briefly, and is usually not needed. Thread-safe. No guarantee depends on it.
  */
 final class CommitNotices {
     private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -23,8 +23,8 @@ final class CommitNotices {
     private volatile boolean closeTogether;
 
     /**
-     * @param idle whether no write is under way
-     * @param round begins one; must not block
+     * @param idle whether no write is in progress
+     * @param round starts a round of heartbeats; must not block
      */
     CommitNotices(BooleanSupplier idle, Runnable round, ScheduledExecutorService timer) {
         this.idle = idle;
@@ -41,7 +41,7 @@ final class CommitNotices {
         owed();
     }
 
-    /** Some follower does not know of the last commit. */
+    /** Reports that a follower does not know the latest commit yet. */
     void owed() {
         if (!idle.getAsBoolean()) return;
         if (!closeTogether) round.run();

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library's log on our durable log. Appends return only after the fsync. It also remembers the memberships in the
- * log, because the library shows them to nobody but the leader.
+ * The library's log storage, implemented on our durable log. Appends return only after the fsync. It also tracks the
+ * memberships in the log, because the library exposes them only on the leader.
  */
 final class DurableLogStorage implements LogStorage {
     private final MemberFiles files;
@@ -29,7 +29,9 @@ final class DurableLogStorage implements LogStorage {
     private final Consumer<Membership> onMembership;
     private volatile Optional<Membership> inSnapshot = Optional.empty();
 
-    /** @param onMembership hears of each membership as soon as it counts; must not block */
+    /**
+     * @param onMembership notified of each membership as soon as it takes effect; must not block
+     */
     DurableLogStorage(MemberFiles files, ApplyBacklog backlog, Consumer<Membership> onMembership) {
         this.backlog = backlog;
         this.files = files;
@@ -61,7 +63,7 @@ final class DurableLogStorage implements LogStorage {
         onMembership.accept(membership);
     }
 
-    /** The state came from a snapshot; what the log says later still counts more. */
+    /** Records the membership of a loaded snapshot. Memberships in the log take precedence. */
     void rememberSnapshot(Membership membership) {
         inSnapshot = Optional.of(membership);
         onMembership.accept(membership);
@@ -132,7 +134,7 @@ final class DurableLogStorage implements LogStorage {
             if (firstIndexKept > bounds.first())
                 log.truncate(firstIndexKept, Math.max(bounds.last(), firstIndexKept - 1));
         });
-        // The newest of those cut off still says who the members are.
+        // Retain the newest compacted membership, because it may still be in effect.
         Long newest = memberships.lowerKey(firstIndexKept);
         if (newest != null) memberships.headMap(newest).clear();
         return done;

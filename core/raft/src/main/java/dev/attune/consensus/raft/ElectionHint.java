@@ -8,12 +8,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shortens the election timeout for a moment when the connection to the leader closed: usually its process died. A
- * leader that lives goes on sending heartbeats over a new connection, and then nothing happens; and as before every
- * vote is preceded by a pre-vote, which only succeeds when a majority has lost the leader too (G10).
+ * Briefly shortens the election timeout when the connection to the leader closes, which usually means that its process
+ * died. A live leader continues to send heartbeats over a new connection, and then nothing happens. Every vote is still
+ * preceded by a pre-vote, which succeeds only if a majority has lost the leader too (G10).
  *
- * <p>All who are left learn of it at the same moment, so they stand in the order of their names: by chance two would often stand
- * at once, and a split vote costs a whole timeout.
+ * <p>The remaining members notice the loss at the same moment, so they start elections in the order of their names.
+ * With random timeouts, two would often start at once, and a split vote costs a whole timeout.
  */
 final class ElectionHint {
     private static final int FIRST_SHARE = 50;
@@ -40,7 +40,7 @@ final class ElectionHint {
         this.usualSpreadMillis = options.getRaftOptions().getMaxElectionDelayMs();
     }
 
-    /** How many stand before this member. */
+    /** Returns the number of members that start an election before this one. */
     static int place(MemberId self, MemberId lost, Collection<MemberId> voters) {
         return (int) voters.stream()
                 .filter(each -> !each.equals(lost) && each.value().compareTo(self.value()) < 0)
@@ -55,12 +55,12 @@ final class ElectionHint {
         long mine = ++round;
         options.getRaftOptions().setMaxElectionDelayMs(first / 4);
         node.resetElectionTimeoutMs(first + place * turn);
-        // Its own timer keeps that time. Its vote is free as soon as the first one asks for it.
+        // Its own timer retains the staggered timeout, but it may grant its vote as soon as the first candidate asks.
         options.setElectionTimeoutMs(first);
         timer.schedule(() -> relax(mine), 2L * usualMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** The group has a leader again, or the hint has had its time. */
+    /** Restores the usual timeout, when the group has a leader again or the hint has expired. */
     synchronized void relax() {
         if (!hurried) return;
         hurried = false;

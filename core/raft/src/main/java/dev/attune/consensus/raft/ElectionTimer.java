@@ -6,9 +6,9 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 
 /**
- * The library's timer for elections. It is started only when a member steps down, and then not for a learner. One that was
- * started as a learner and then becomes a voter would therefore follow and vote, but miss no leader; the library offers no
- * way to start the timer, so it is taken from where it lies.
+ * Starts the library's election timer. The library starts it only when a member steps down, and never for a learner. A
+ * member that started as a learner and was promoted would therefore vote, but never notice a missing leader. The
+ * library has no API to start the timer, so this class reads its private field.
  */
 final class ElectionTimer {
     private static final MethodHandle TIMER = timer();
@@ -24,7 +24,7 @@ final class ElectionTimer {
         }
     }
 
-    /** Starts it unless it runs; while the member leads or is a candidate that has no effect. */
+    /** Starts the timer unless it is running. It has no effect while the member is the leader or a candidate. */
     static void start(NodeImpl node) {
         RepeatedTimer timer;
         try {

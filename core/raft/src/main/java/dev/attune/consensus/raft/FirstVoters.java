@@ -5,8 +5,8 @@ import dev.attune.storage.log.DurableLog;
 import java.io.IOException;
 
 /**
- * Remembers beside the log that a member waits to be added. While the log is empty nothing else says it, and the command line
- * of a later start may say something else: the member would found a group of its own.
+ * Stores in a register of the log that a member is waiting to be added. An empty log does not show this, and a later
+ * start with other command-line options would otherwise make the member bootstrap a group of its own.
  */
 final class FirstVoters {
     private static final int REGISTER = 1;
@@ -14,7 +14,9 @@ final class FirstVoters {
 
     private FirstVoters() {}
 
-    /** @param configured who votes as this start says, which does not count for a member that waits */
+    /**
+     * @param configured the voters configured for this start; ignored if the member is waiting to be added
+     */
     static Membership of(DurableLog log, Membership configured) throws IOException {
         if (log.register(REGISTER) != null) return Membership.none();
         if (log.bounds().last() == 0 && configured.voters().isEmpty()) {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The library's entries as records of our log. A command's bytes are the payload as they are. */
+/** Converts between the library's entries and the records of our log. A command's bytes are the payload, unchanged. */
 final class LogEntryCodec {
     static final int NO_OP = 0;
     static final int COMMAND = 1;
@@ -50,7 +50,7 @@ final class LogEntryCodec {
         return entry;
     }
 
-    /** What a buffer holds, without a copy when it is exactly one array. */
+    /** Returns a buffer's bytes, without copying if the buffer spans exactly its backing array. */
     static byte[] bytes(@Nullable ByteBuffer data) {
         if (data == null) return new byte[0];
         if (data.hasArray()
@@ -88,7 +88,7 @@ final class LogEntryCodec {
         Decoder decoder = new Decoder(payload);
         entry.setPeers(peers(decoder));
         List<PeerId> old = peers(decoder);
-        // The library takes an absent list, not an empty one, as the sign of a settled membership.
+        // The library expects a null list, not an empty one, for a membership that is not joint.
         if (!old.isEmpty()) entry.setOldPeers(old);
         List<PeerId> learners = peers(decoder);
         if (!learners.isEmpty()) entry.setLearners(learners);

@@ -60,7 +60,7 @@ final class MachineAdapter extends StateMachineAdapter {
         this.applied = machine.appliedIndex();
     }
 
-    /** What the member does about events of the apply thread; must not block. */
+    /** Receives the events of the apply thread; must not block. */
     interface Listener {
         void leading(long term);
 
@@ -68,10 +68,10 @@ final class MachineAdapter extends StateMachineAdapter {
 
         void following();
 
-        /** Who takes part according to a snapshot that was loaded. */
+        /** Reports the membership of a loaded snapshot. */
         void restored(Membership membership);
 
-        /** More is in the state. */
+        /** Reports that entries were applied. */
         void appended(boolean snapshotDue);
 
         void failed(String reason, Throwable cause);
@@ -166,8 +166,8 @@ final class MachineAdapter extends StateMachineAdapter {
     }
 
     /**
-     * Nothing is lost but the cut of the log; the next snapshot tries again. The library would take an error of input
-     * or output for the end of the member.
+     * Returns a retryable status. Only the log's compaction is delayed, until the next snapshot. The library would
+     * treat an I/O error as fatal to the member.
      */
     private static Status notNow(String what, Exception cause) {
         return new Status(RaftError.EAGAIN, "%s: %s", what, cause.getMessage());

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one durable log of a member, shared by what the library keeps in two places. It orders the writers, and the
- * first failure closes it for good: nothing is retried, nothing more is promised (G6).
+ * A member's durable log, shared by the library's log storage and metadata storage. It serializes writes. After the
+ * first failure it refuses all further writes: nothing is retried, and nothing more is acknowledged (G6).
  */
 final class MemberFiles {
     private final DurableLog log;
@@ -21,12 +21,12 @@ final class MemberFiles {
         this.onFatal = onFatal;
     }
 
-    /** One write; with its own sync when the caller is to depend on it. */
+    /** One write. It must fsync if the caller depends on its durability. */
     interface Write {
         void run(DurableLog log) throws IOException;
     }
 
-    /** Whether the write was carried out; after the first failure always false. */
+    /** Runs a write and returns whether it succeeded. Always returns false after the first failure. */
     synchronized boolean write(String what, Write write) {
         if (failed.get()) return false;
         try {
@@ -72,7 +72,7 @@ final class MemberFiles {
         return log.bounds();
     }
 
-    /** Reports the first failure on a thread of its own, so that whoever failed can let go of its locks. */
+    /** Reports the first failure on a new thread, so that the failing thread can release its locks. */
     void fail(String reason, Throwable cause) {
         if (!failed.compareAndSet(false, true)) return;
         Thread reporter = new Thread(() -> onFatal.fatal(reason, cause), "attune-raft-fatal");

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
  * Membership changes through the library's joint consensus, one at a time (G11).
  *
  * <p>Promotion takes two steps: the library never lets the acknowledgements of a running learner replicator count, so
- * the learner is taken out and added as a voter, whose catching up the library awaits before the joint membership.
- * When that fails it becomes a learner again.
+ * the learner is removed and then added as a voter. The library waits for it to catch up before the joint membership.
+ * If that fails, it becomes a learner again.
  */
 final class MembershipSteps {
     private static final long NUDGE_MILLIS = 150;
@@ -45,7 +45,7 @@ final class MembershipSteps {
         try {
             result = begin(change, now);
         } catch (RuntimeException e) {
-            // The library throws when the membership changed since it was looked at.
+            // The library throws if the membership has changed since it was read.
             result = failed(ErrorCode.FAILED_PRECONDITION, "membership change: " + e.getMessage());
         }
         return result.whenComplete((done, failure) -> running.set(false));
@@ -83,9 +83,9 @@ final class MembershipSteps {
     }
 
     /**
-     * Appends empty entries while a voter is awaited. The library looks whether it has caught up only when an append is
-     * answered, and begins to wait after it has sent the first one: when that is answered sooner, nobody looks until
-     * the next entry, which on an idle log may never come.
+     * Appends empty entries while a new voter catches up. The library checks its progress only on a response to an
+     * append, and starts waiting after it has sent the first one. If that response arrives before the wait starts,
+     * nothing is checked until the next entry, which may never come on an idle log.
      */
     private CompletableFuture<Void> nudged(CompletableFuture<Void> step) {
         ScheduledFuture<?> nudge = timer.scheduleWithFixedDelay(

@@ -40,16 +40,15 @@ final class NodeSettings {
         settings.setRaftMetaUri("attune");
         settings.setSnapshotUri(options.directory().resolve(SNAPSHOT_DIRECTORY).toString());
         settings.setServiceFactory(storages);
-        // Snapshots are taken by the amount of log behind them, not by the clock.
+        // Snapshots are triggered by the growth of the log, not by time.
         settings.setSnapshotIntervalSecs(0);
         settings.setDisableCli(true);
         settings.setEnableMetrics(false);
         settings.setTimerPoolSize(TIMER_THREADS);
         settings.setRpcProcessorThreadPoolSize(CALLBACK_THREADS);
         settings.setRpcDefaultTimeout(2 * timeoutMillis);
-        // A snapshot takes as long as its size and the line want. Who fetches it gives up when a piece does not come,
-        // and
-        // says so.
+        // A snapshot transfer has no overall timeout, because its duration depends on size and bandwidth. The receiver
+        // reports a failure when a chunk times out.
         settings.setRpcInstallSnapshotTimeout(Integer.MAX_VALUE);
         settings.setAppendEntriesExecutors(senders);
         configure(settings.getRaftOptions(), options, timeoutMillis);

@@ -6,8 +6,8 @@ import dev.attune.consensus.MemberId;
 import dev.attune.transport.PeerTransport;
 
 /**
- * The library's settings with our transport in them. The library hands this very object to the client it creates for a
- * node, which is how the client finds its transport without anything static.
+ * The library's options, extended with our transport. The library passes this same object to the client that it creates
+ * for a node, so the client finds its transport without static state.
  */
 final class PeerNodeOptions extends NodeOptions {
     private final PeerTransport transport;

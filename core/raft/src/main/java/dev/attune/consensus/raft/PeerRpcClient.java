@@ -23,9 +23,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The library's calls to other members, over our transport. Connections are the transport's own matter. */
+/** The library's RPC client, implemented on our transport, which manages the connections. */
 final class PeerRpcClient implements RpcClient {
-    // The library's own would want a fast line.
+    // The library's own timeout assumes a fast network.
     private static final Duration SNAPSHOT_PIECE_PATIENCE = Duration.ofSeconds(60);
 
     private volatile @Nullable PeerNodeOptions settings;
@@ -53,12 +53,12 @@ final class PeerRpcClient implements RpcClient {
 
     @Override
     public void closeConnection(Endpoint endpoint) {
-        // One connection serves all services of a member; it is not Raft's to close.
+        // All services of a member share one connection, so Raft must not close it.
     }
 
     @Override
     public void registerConnectEventListener(ReplicatorGroup replicatorGroup) {
-        // Replicators try again by themselves; a call to a member that is back just succeeds.
+        // Replicators retry automatically, and a call succeeds as soon as the member is reachable again.
     }
 
     @Override
@@ -81,7 +81,7 @@ final class PeerRpcClient implements RpcClient {
                         RaftLog.SERVICE,
                         RaftMessages.encode((Message) request),
                         request instanceof GetFileRequest ? SNAPSHOT_PIECE_PATIENCE : Duration.ofMillis(timeoutMs))
-                // A malformed answer counts as none.
+                // A malformed response counts as a failed call.
                 .thenApply(RaftMessages::decode)
                 .whenComplete((answer, failure) -> {
                     Runnable delivery = () -> {
@@ -90,7 +90,7 @@ final class PeerRpcClient implements RpcClient {
                                 && append.getEntriesCount() > 0
                                 && succeeded(answer)) open.acknowledged().acknowledged(to, append);
                     };
-                    // While it asks, the library holds locks and has not yet noted the call.
+                    // During invokeAsync, the library holds locks and has not yet registered the call.
                     if (!asking.get() && isQuick(request, answer)) delivery.run();
                     else handOver(callback.executor(), delivery);
                 });
@@ -98,8 +98,8 @@ final class PeerRpcClient implements RpcClient {
     }
 
     /**
-     * Whether the library deals with the answer in memory, so that waking another thread would cost more than the work. A refusal may
-     * change the term, and what a member that lags gets next is read from the disk.
+     * Returns whether the library handles the response in memory, so that a thread switch would cost more than the
+     * work. A refusal may change the term, and the next entries for a lagging member are read from disk.
      */
     private static boolean isQuick(Object request, @Nullable Message answer) {
         if (!(request instanceof AppendEntriesRequest append)) return answer instanceof ReadIndexResponse;
@@ -114,7 +114,7 @@ final class PeerRpcClient implements RpcClient {
         try {
             executor.execute(delivery);
         } catch (RejectedExecutionException e) {
-            // Shutting down: the library has let go of its calls already.
+            // Shutting down: the library has already abandoned its calls.
         }
     }
 

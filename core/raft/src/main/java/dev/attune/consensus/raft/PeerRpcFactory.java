@@ -6,7 +6,7 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 
-/** Puts our transport in the place of the library's; found by the library through its service file. */
+/** Replaces the library's transport with ours. The library discovers this class through its service file. */
 @SPI(name = "attune", priority = 100)
 public final class PeerRpcFactory implements RaftRpcFactory {
     @Override

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members as the library names them: the member id stands where it expects a host, with a fixed port, so that names
- * never change with addresses. Our transport does the resolving.
+ * Converts between member ids and the library's peer ids. The member id takes the place of the host, with a fixed port,
+ * so that peer ids do not change with addresses. Our transport resolves them.
  */
 final class Peers {
     private static final int PORT = 1;

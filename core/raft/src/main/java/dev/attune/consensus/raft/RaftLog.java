@@ -47,9 +47,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One member of a Raft group: SOFAJRaft with our durable log, our transport and our settings.
  *
- * <p>Safety rests on the library's Raft (terms, pre-vote, joint membership, ReadIndex) and on three things given here:
- * entries and votes are fsynced before anything is derived from them (G5), a failed write ends the member (G6), and
- * reads are confirmed by a quorum, never by a clock (G3).
+ * <p>Safety depends on the library's Raft (terms, pre-vote, joint membership, ReadIndex) and on three rules that this
+ * module enforces: entries and votes are fsynced before anything is derived from them (G5), a failed write stops the
+ * member (G6), and reads are confirmed by a quorum, never by a clock (G3).
  */
 public final class RaftLog implements ReplicatedLog {
     private static final int SNAPSHOT_TRIES = 100;
@@ -133,7 +133,7 @@ public final class RaftLog implements ReplicatedLog {
         transport.onDisconnect(this::disconnected);
     }
 
-    /** Does the slow part of a process' first start ahead of it. Logs nothing. */
+    /** Initializes the library's slow-loading classes ahead of the first start. Logs nothing. */
     public static void loadLibrary() {
         var unused = List.of(DescriptorProtos.getDescriptor(), RpcRequests.getDescriptor());
     }
@@ -147,11 +147,10 @@ public final class RaftLog implements ReplicatedLog {
     }
 
     /**
-     * Opens the member's files below {@link RaftOptions#directory()}, brings the state machine up to the newest
-     * snapshot and takes part from then on.
+     * Opens the member's files in {@link RaftOptions#directory()}, restores the newest snapshot and starts the member.
      *
-     * @throws dev.attune.storage.log.DamagedLogException when the log is damaged
-     * @throws DamagedSnapshotException when the snapshot that the log follows is damaged or missing
+     * @throws dev.attune.storage.log.DamagedLogException if the log is corrupt
+     * @throws DamagedSnapshotException if the snapshot that precedes the log is corrupt or missing
      */
     public static RaftLog start(
             RaftOptions options, LogOptions disk, StateMachine machine, PeerTransport transport, FatalHandler onFatal)
@@ -161,7 +160,7 @@ public final class RaftLog implements ReplicatedLog {
         return start(options, log, machine, transport, onFatal);
     }
 
-    /** The same on a log that the member closes with itself. */
+    /** Starts a member on an open log. Closing the member closes the log. */
     static RaftLog start(
             RaftOptions options, DurableLog log, StateMachine machine, PeerTransport transport, FatalHandler onFatal)
             throws IOException {
@@ -306,14 +305,15 @@ public final class RaftLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Long> snapshot() {
-        // The library ends the member when it cannot even make a directory for it.
+        // The library stops the member if it cannot create the snapshot's directory.
         if (files.lowOnSpace()) return noSpace();
         return snapshotUpTo(adapter.applied(), SNAPSHOT_TRIES);
     }
 
     /**
-     * The library counts a write as applied a moment after its caller was answered. Until then it takes the last snapshot for a
-     * current one, and reports success without writing another.
+     * Retries until a snapshot covers {@code applied}. The library counts a write as applied shortly after its caller
+     * got the response. Until then, it considers the last snapshot current, and reports success without writing a new
+     * one.
      */
     private CompletableFuture<Long> snapshotUpTo(long applied, int tries) {
         Executor soon = CompletableFuture.delayedExecutor(SNAPSHOT_RETRY_MILLIS, TimeUnit.MILLISECONDS);
@@ -347,7 +347,7 @@ public final class RaftLog implements ReplicatedLog {
         return now.voters().size() + now.learners().size() > 1;
     }
 
-    /** A membership counts from now on. */
+    /** Starts the election timer when a membership in which this member votes takes effect. */
     private void counts(Membership membership) {
         if (starting || !membership.voters().contains(options.self())) return;
         background(() -> ElectionTimer.start(node));
@@ -362,7 +362,7 @@ public final class RaftLog implements ReplicatedLog {
         });
     }
 
-    /** Runs what may wait for the library's locks, away from its threads and the transport's. */
+    /** Runs work that may wait for the library's locks, outside the library's and the transport's threads. */
     private void background(Runnable work) {
         try {
             timer.execute(work);
@@ -394,7 +394,7 @@ public final class RaftLog implements ReplicatedLog {
         }
     }
 
-    /** What this member does about events of the apply thread. */
+    /** Handles the events of the apply thread. */
     private final class Events implements MachineAdapter.Listener {
         // Only the apply thread touches it.
         private boolean leads;
@@ -407,7 +407,7 @@ public final class RaftLog implements ReplicatedLog {
 
         @Override
         public void notLeading() {
-            // The library tells its own proposals.
+            // The library fails the pending proposals itself.
             leads = false;
         }
 

@@ -27,12 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Raft member with the way back after damage (G7): one whose log or snapshot cannot be read takes no part until the
- * others have taken it out, then fetches everything from them and becomes what it was. It also sees a promotion
- * through when the leader that began it falls in between (G11).
+ * A Raft member that recovers from corruption (G7). If its log or snapshot is unreadable, it stays out of the protocol
+ * until the others have removed it. It then fetches all data from them and regains its former role. It also completes
+ * its promotion if the leader that started it fails midway (G11).
  */
 public final class RaftMember implements ReplicatedLog {
-    /** The peer transport's service that members serve once they take part, or are about to again. */
+    /** The transport service for rejoin calls, which members serve once they are running or recovering. */
     public static final int SERVICE = RejoinCalls.SERVICE;
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
@@ -70,11 +70,11 @@ public final class RaftMember implements ReplicatedLog {
     }
 
     /**
-     * Opens the member's files and takes part; with damaged files it begins to take part anew and is
-     * {@code REPAIRING} meanwhile.
+     * Opens the member's files and starts it. With corrupt files, it rejoins the group and is {@code REPAIRING}
+     * meanwhile.
      *
-     * @param others the other members this one knows of, whoever may lead among them
-     * @throws IOException when the files are damaged and there is nobody to fetch what is lost from
+     * @param others the other known members, any of which may be the leader
+     * @throws IOException if the files are corrupt and there is no other member to recover from
      */
     public static RaftMember start(
             RaftOptions options,
@@ -188,7 +188,10 @@ public final class RaftMember implements ReplicatedLog {
                 now.membership());
     }
 
-    /** The local membership alone cannot tell: while the member catches up, it passes old memberships in which it voted. */
+    /**
+     * The local membership alone is not enough: while the member catches up, it passes old memberships in which it
+     * voted.
+     */
     private boolean isRepairing(LogStatus now) {
         Rejoin running = repair;
         if (running == null) return false;
@@ -269,7 +272,7 @@ public final class RaftMember implements ReplicatedLog {
         };
     }
 
-    /** Only a leader that a quorum confirms may answer: another may know a membership that is no more. */
+    /** Runs a call only on a leader that a quorum confirms, because any other member may have a stale membership. */
     private CompletableFuture<Byte> asLeader(Function<RaftLog, CompletableFuture<Byte>> call) {
         RaftLog open = log;
         if (open == null || !open.status().isLeader())
@@ -292,7 +295,8 @@ public final class RaftMember implements ReplicatedLog {
     }
 
     /**
-     * A member that was taken out for good is not called back: its address is no longer known, so it cannot be reached.
+     * Pings the member first, so that a permanently removed member, whose address is no longer known, is not added
+     * again.
      */
     private CompletableFuture<Byte> change(RaftLog open, MembershipChange change) {
         return calls.call(change.member(), RejoinCalls.PING)

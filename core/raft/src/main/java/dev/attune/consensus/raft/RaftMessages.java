@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that members say to each other for Raft: one byte for the kind, then protobuf. The numbers are wire-stable;
- * whatever is not in the list, in particular the library's administration calls, cannot be expressed.
+ * Encodes and decodes Raft messages: one byte for the kind, then protobuf. The numbers are wire-stable. Messages that
+ * are not in the list, in particular the library's administration calls, cannot be expressed.
  *
- * <p>The parsers that were generated into the library are not used: they are of a generation that a crafted message
- * can keep busy for very long (GHSA-h4h5-3hr4-j3g2). Bytes are parsed by the current runtime, by reflection, or by
- * hand where it is frequent, and only then become the library's messages.
+ * <p>The library's generated parsers are not used, because a crafted message can keep that protobuf version busy for a
+ * very long time (GHSA-h4h5-3hr4-j3g2). The current runtime parses the bytes, by reflection or, for frequent messages,
+ * by hand. Only then are they converted to the library's messages.
  */
 final class RaftMessages {
     private static final List<Kind> KINDS = List.of(

@@ -10,14 +10,16 @@ import java.time.Duration;
  *
  * @param group names the group within the process and on the wire; the same on all members, a letter, then at most 99
  *     letters, digits, dashes or underscores
- * @param initial who votes when nothing is on disk yet; without voters the member waits to be added by the leader
- * @param directory everything durable of this member lies below it
- * @param electionTimeout how long a silent leader is waited for, 100 ms to 1 min; heartbeats come ten times as often
- * @param commandBytesMax longest command, larger ones fail with TOO_LARGE; 1 KiB to 8 MiB
- * @param proposalsMax proposals under way at once, more fail with OVERLOADED; 1 to 65,536
- * @param snapshotEntries a snapshot is written, and the log cut, after as many entries, once they outgrow the last one
- * @param snapshotBytes the same after as many bytes of commands
- * @param begun whether this member took part before: that nothing is on disk then means that its files are lost (G7)
+ * @param initial the membership to use if the disk is empty; without voters the member waits to be added by the leader
+ * @param directory contains all durable files of this member
+ * @param electionTimeout how long to wait for an unresponsive leader, 100 ms to 1 min; heartbeats come ten times as
+ *     often
+ * @param commandBytesMax the maximum size of a command; larger ones fail with TOO_LARGE; 1 KiB to 8 MiB
+ * @param proposalsMax the maximum number of proposals in progress; more fail with OVERLOADED; 1 to 65,536
+ * @param snapshotEntries the number of entries after which a snapshot is written and the log compacted, once they
+ *     outgrow the last snapshot
+ * @param snapshotBytes the same threshold in bytes of commands
+ * @param begun whether this member took part before, in which case an empty disk means data loss (G7)
  */
 public record RaftOptions(
         MemberId self,
@@ -47,13 +49,16 @@ public record RaftOptions(
             throw new IllegalArgumentException("snapshotBytes: " + snapshotBytes + " (expected: >= 1)");
     }
 
-    /** Election timeout 1 s, commands to 4 MiB, 8,192 proposals at once, a snapshot each 100,000 entries or 64 MiB. */
+    /**
+     * Returns the defaults: an election timeout of 1 s, commands up to 4 MiB, 8,192 concurrent proposals, and a
+     * snapshot every 100,000 entries or 64 MiB.
+     */
     public static RaftOptions of(MemberId self, String group, Membership initial, Path directory) {
         return new RaftOptions(
                 self, group, initial, directory, Duration.ofSeconds(1), 4 << 20, 8192, 100_000, 64L << 20, false);
     }
 
-    /** The same with other voters of a new group. */
+    /** Returns these options with another initial membership. */
     public RaftOptions withInitial(Membership voters) {
         return new RaftOptions(
                 self,
@@ -82,7 +87,7 @@ public record RaftOptions(
                 begun);
     }
 
-    /** The same for a member that took part before. */
+    /** Returns these options for a member that took part before. */
     public RaftOptions withBegun() {
         return new RaftOptions(
                 self,

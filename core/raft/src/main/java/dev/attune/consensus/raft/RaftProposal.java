@@ -7,7 +7,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 
-/** One proposed command on its way. The library runs it only when it failed; success is reported after apply. */
+/** A pending proposal. The library calls it only on failure; success is reported after the command is applied. */
 final class RaftProposal implements Closure {
     private final CompletableFuture<byte[]> result = new CompletableFuture<>();
 
@@ -30,8 +30,8 @@ final class RaftProposal implements Closure {
     }
 
     /**
-     * What became of a proposal. Only the refusals that the library gives before it appends anything are certain; all
-     * others may have reached the log, and from there other members.
+     * Returns the error code for a failed proposal. Only refusals that the library gives before it appends are
+     * definite. After any other failure, the entry may have reached the log, and from there other members.
      */
     private static ErrorCode code(Status status) {
         String message = String.valueOf(status.getErrorMsg());

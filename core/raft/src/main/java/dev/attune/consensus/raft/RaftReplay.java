@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Brings a state up to the end of a stopped Raft member's files. */
+/** Replays a stopped Raft member's snapshot and log into a state machine. */
 public final class RaftReplay {
     private static final String SNAPSHOT_PREFIX = "snapshot_";
 

@@ -13,17 +13,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The files of a member of a new group that begins with a state instead of with nothing. */
+/** Creates the files for a member of a new group that starts from an existing state. */
 public final class RaftSeed {
     private RaftSeed() {}
 
     /**
-     * Writes a snapshot of {@code state} and the empty log behind it, durably. Every voter of the group must be seeded
-     * with the same state, group and term, before any of them is started.
+     * Durably writes a snapshot of {@code state} and an empty log that follows it. Every voter of the group must be
+     * seeded with the same state, group and term before any of them is started.
      *
-     * @param options of the member; its initial voters are those of the group
-     * @param term below the terms of the new group; at least that of the group the state comes from, so that terms go on
-     *     rising for whoever compares them
+     * @param options the member's options, whose initial voters are those of the group
+     * @param term the term above which the new group's elections start; at least the term of the group that the state
+     *     comes from, so that clients see terms keep increasing
      */
     public static void write(RaftOptions options, StateMachine.Frozen state, long term) throws IOException {
         if (term < 1) throw new IllegalArgumentException("term: " + term + " (expected: >= 1)");

@@ -33,10 +33,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers other members' Raft calls.
+ * Handles Raft calls from other members.
  *
- * <p>Entries of one member are taken in the order in which they came; everything else, heartbeats and votes above all,
- * does not wait behind them. A message must come from the member it claims to come from, be for this group, and carry
+ * <p>Appends from one member are processed in the order of arrival. Other messages, especially heartbeats and votes, do
+ * not queue behind them. A message must come from the member that it names as its sender, be for this group, and carry
  * a term that elections could have reached.
  */
 final class RaftService implements PeerTransport.Handler {
@@ -54,7 +54,9 @@ final class RaftService implements PeerTransport.Handler {
     private final Map<MemberId, AppendQueue> appenders = new ConcurrentHashMap<>();
     private volatile @Nullable NodeImpl node;
 
-    /** @param lowOnSpace whether to refuse what would need much of the disk */
+    /**
+     * @param lowOnSpace whether to refuse entries and snapshots for lack of disk space
+     */
     RaftService(
             String group,
             MemberId self,
@@ -106,8 +108,8 @@ final class RaftService implements PeerTransport.Handler {
     }
 
     /**
-     * Within a term the library only queues entries and answers heartbeats from memory, which is less work than waking a thread for it.
-     * All else may wait for the disk.
+     * Chooses the thread for a request. Within a term, the library only queues entries and responds to heartbeats from
+     * memory, which costs less than a thread switch. Other requests may wait for the disk.
      */
     private Executor executorFor(MemberId from, Message request) {
         if (request instanceof ReadIndexRequest) return Runnable::run;
@@ -155,7 +157,7 @@ final class RaftService implements PeerTransport.Handler {
         }
     }
 
-    /** The answer, or null when the library gives it later. */
+    /** Returns the response, or null if the library sends it later. */
     private static @Nullable Message dispatch(NodeImpl node, Message request, RpcRequestClosure done) {
         if (request instanceof AppendEntriesRequest append) return node.handleAppendEntriesRequest(append, done);
         if (request instanceof RequestVoteRequest vote)
@@ -181,14 +183,16 @@ final class RaftService implements PeerTransport.Handler {
         return null;
     }
 
-    /** The library asks for as much as there is of a small file; the answer says where it ended. */
+    /**
+     * Limits the size of a chunk. The library may request a whole file; the response says whether the file has ended.
+     */
     private static GetFileRequest bounded(GetFileRequest file) {
         return file.getCount() <= FILE_BYTES_MAX
                 ? file
                 : file.toBuilder().setCount(FILE_BYTES_MAX).build();
     }
 
-    /** Where the library leaves its answer. */
+    /** Receives the library's response. */
     private static final class Answer implements RpcContext {
         private final CompletableFuture<byte[]> answer;
 

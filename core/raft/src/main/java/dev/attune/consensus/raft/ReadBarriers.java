@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read barriers that share quorum rounds: while one round is under way all that come wait for the next, so that any
- * number of readers costs one round at a time. A barrier never joins a round that began before it did (G3).
+ * Read barriers that share quorum rounds. Barriers that arrive during a round wait for the next one, so any number of
+ * readers needs only one round at a time. A barrier never joins a round that started before it (G3).
  */
 final class ReadBarriers {
     private final Node node;
@@ -69,7 +69,7 @@ final class ReadBarriers {
                             + (failure == null || failure.getMessage() == null ? "" : ": " + failure.getMessage())));
     }
 
-    /** Ends when this member has applied what the quorum had committed. */
+    /** Completes when this member has applied what the quorum had committed. */
     private static final class Round extends ReadIndexClosure {
         private final CompletableFuture<Long> reached;
 

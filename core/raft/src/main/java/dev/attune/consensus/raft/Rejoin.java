@@ -24,11 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out a {@link RejoinPlan}, on a thread of its own, by asking whoever leads (see docs/internals/decisions/0010).
+ * Executes a {@link RejoinPlan} on its own thread, by sending requests to the leader (see
+ * docs/internals/decisions/0010).
  *
- * <p>A member whose log is damaged has forgotten entries it acknowledged and votes it gave. It is therefore silent
- * until a membership without it is committed: by then a majority without it holds everything committed, and no vote it
- * ever gave can elect anyone. Only then it takes part again, with new files, like a new member.
+ * <p>A member with a corrupt log has lost entries that it acknowledged and votes that it cast. It therefore stays out
+ * of the protocol until a membership without it is committed. By then, a majority without it has every committed entry,
+ * and none of its earlier votes can elect a leader. Only then does it rejoin, with new files, like a new member.
  */
 final class Rejoin {
     private static final Logger LOG = LoggerFactory.getLogger(Rejoin.class);
@@ -52,12 +53,12 @@ final class Rejoin {
     private @Nullable CompletableFuture<Byte> underWay;
     private @Nullable String loggedProblem;
 
-    /** The member that takes part anew. */
+    /** The member that rejoins. */
     interface Member {
-        /** Starts the engine on files that are new or go on from an earlier try, and follows. */
+        /** Starts the engine as a follower, on new files or on those of an earlier attempt. */
         void follow() throws IOException;
 
-        /** Cannot go on. */
+        /** Reports that the member cannot continue. */
         void fatal(String reason, Throwable cause);
     }
 
@@ -84,14 +85,14 @@ final class Rejoin {
         return ended;
     }
 
-    /** Gives the plan up, unless the member's files are damaged: then there is no other way. */
+    /** Abandons the plan, unless the member's files are corrupt, in which case it has no alternative. */
     synchronized void forget() {
         if (plan.step() != Step.JOINING) return;
         forgotten = true;
         notifyAll();
     }
 
-    /** Whether the plan is still followed; takes {@link #forget} back. */
+    /** Cancels {@link #forget}, and returns whether the plan is still in progress. */
     synchronized boolean goOn() {
         if (!ended) forgotten = false;
         return !ended;
@@ -161,7 +162,7 @@ final class Rejoin {
         LOG.info("event=rejoin step={} wanted={}", next.step(), next.wanted());
     }
 
-    /** Whether all is done. */
+    /** Executes one step, and returns whether the plan is complete. */
     private boolean step() throws IOException {
         RejoinPlan now = plan();
         switch (now.step()) {
@@ -201,7 +202,7 @@ final class Rejoin {
         return answer != null && answer == RejoinCalls.DONE;
     }
 
-    /** The leader's answer; null when nobody is known to lead or it refuses for now. */
+    /** Returns the leader's response; null if no leader is found or it refuses for now. */
     private @Nullable Byte call(int kind) {
         List<String> refusals = new ArrayList<>();
         for (MemberId other : others.get()) {
@@ -235,7 +236,7 @@ final class Rejoin {
         LOG.info("event=rejoin-waits step={} reason=\"{}\"", plan.step(), problem);
     }
 
-    /** Moves log and snapshots out of the way, in place of what was put there before; may be done again. */
+    /** Moves the log and the snapshots aside, replacing those of an earlier recovery. Idempotent. */
     private void putAside() throws IOException {
         Path aside = directory.resolve(ASIDE);
         Files.createDirectories(aside);

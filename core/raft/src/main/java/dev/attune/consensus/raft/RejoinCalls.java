@@ -7,21 +7,21 @@ import dev.attune.transport.PeerTransport;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** What members say to each other about taking part anew: a byte for the kind, answered by a byte. */
+/** The calls with which a member rejoins its group. A request and its response are one byte each. */
 final class RejoinCalls {
-    /** What am I? Answered by a {@link RejoinPlan.Part}. */
+    /** Requests the sender's role. The response is a {@link RejoinPlan.Part}. */
     static final int ASK = 1;
-    /** Take me out: my log is damaged. */
+    /** Requests the removal of the sender, whose log is corrupt. */
     static final int LEAVE = 2;
-    /** Add me as a learner. */
+    /** Requests that the sender be added as a learner. */
     static final int JOIN = 3;
-    /** Give me a vote. */
+    /** Requests the sender's promotion to voter. */
     static final int VOTE = 4;
-    /** To a learner: you are about to become a voter; see to it should I fall. */
+    /** Announces a learner's promotion to it, so that it completes the promotion if the leader fails. */
     static final int EXPECT_VOTE = 5;
-    /** To a learner: forget that, or that you wanted to take part at all. */
+    /** Cancels the receiver's pending promotion or rejoin. */
     static final int FORGET = 6;
-    /** Are you there? */
+    /** Checks that a member is reachable. */
     static final int PING = 7;
 
     /** The transport service of these calls. */
@@ -38,7 +38,7 @@ final class RejoinCalls {
         this.transport = transport;
     }
 
-    /** Answers one call; not on a transport thread's time. */
+    /** Handles one call; must not block the transport thread. */
     @FunctionalInterface
     interface Answers {
         CompletableFuture<Byte> answer(MemberId from, int kind);

@@ -12,33 +12,33 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a member has come that must take part anew; kept durably, so that a restart at any moment goes on there.
+ * The progress of a member that is rejoining. It is durable, so the member can resume after a restart at any point.
  *
- * @param wanted what the member is to be in the end
+ * @param wanted the role that the member should end up with
  */
 record RejoinPlan(Step step, Part wanted) {
     private static final String NAME = "rejoin";
     private static final String TEMPORARY = NAME + ".tmp";
 
-    /** What is to be done next. */
+    /** The next step. */
     enum Step {
-        /** The log is damaged: be silent until the others have committed a membership without this member. */
+        /** The log is corrupt: stay out of the protocol until a membership without this member is committed. */
         LEAVING,
-        /** That has happened: put the old files aside. */
+        /** The removal is committed: move the old files aside. */
         CLEARING,
-        /** Follow with new files, until the membership says what is wanted. */
+        /** Replicate into new files until the member has the wanted role. */
         JOINING
     }
 
-    /** A member's part in the membership; the order is that of the wire. */
+    /** A member's role in the membership. Wire-stable: the ordinal is the wire number. */
     enum Part {
-        /** Not in it. */
+        /** Not a member. */
         NONE,
         LEARNER,
         VOTER
     }
 
-    /** The plan in {@code directory}; null when there is none. One that cannot be read counts as just begun. */
+    /** Returns the plan in {@code directory}; null if there is none. A corrupt plan starts again at the first step. */
     static @Nullable RejoinPlan read(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         if (!Files.exists(file)) return null;
@@ -48,7 +48,7 @@ record RejoinPlan(Step step, Part wanted) {
             if (words.length == 3 && words[2].equals(check(words[0], words[1])))
                 return new RejoinPlan(Step.valueOf(words[0]), Part.valueOf(words[1]));
         } catch (IllegalArgumentException e) {
-            // As damaged as any other.
+            // An unknown name counts as corruption too.
         }
         return new RejoinPlan(Step.LEAVING, Part.NONE);
     }
@@ -67,7 +67,7 @@ record RejoinPlan(Step step, Part wanted) {
         disk.syncDirectory(directory);
     }
 
-    /** Ends the plan. */
+    /** Deletes the plan durably. */
     static void delete(Path directory) throws IOException {
         Disk disk = new FileDisk();
         disk.delete(directory.resolve(NAME));

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread that calls the state machine: it applies what is chosen and durable here, answers proposers and
- * waiting readers, and takes and restores snapshots in between.
+ * The only thread that calls the state machine. It applies entries that are chosen and locally durable, and completes
+ * proposals and waiting reads. Between batches, it takes and restores snapshots.
  */
 final class ApplyLoop {
     private static final int BATCH_ENTRIES_MAX = 1024;
@@ -34,12 +34,12 @@ final class ApplyLoop {
     private final Thread thread;
     private volatile long applied;
     private volatile boolean stopped;
-    // The last entry's round, and what gathered since the last snapshot; the thread's own.
+    // The last entry's round, and the growth since the last snapshot. Only this thread accesses them.
     private long appliedRound;
     private long entriesSinceSnapshot;
     private long bytesSinceSnapshot;
 
-    /** What the host does about events of this thread; must not block. */
+    /** Receives the events of this thread; must not block. */
     interface Listener {
         void result(long proposal, byte[] result);
 
@@ -55,7 +55,7 @@ final class ApplyLoop {
         thread.setDaemon(true);
     }
 
-    /** Brings the state machine up to what the files say; on the caller's thread, before {@link #start}. */
+    /** Restores the state machine from the snapshot and the log. Runs on the caller's thread, before {@link #start}. */
     void recover(MemberStorage storage, MemberStorage.Start start) throws IOException {
         configurations.put(start.snapshot(), start.snapshotConfiguration());
         configurations.put(start.recovered().chosen(), start.recovered().configuration());
@@ -86,7 +86,7 @@ final class ApplyLoop {
         thread.start();
     }
 
-    /** All slots up to it are in the state. */
+    /** Returns the highest applied slot. */
     long applied() {
         return applied;
     }
@@ -222,7 +222,7 @@ final class ApplyLoop {
         }
     }
 
-    /** Ends the thread after what it is about. */
+    /** Stops the thread after the work that is already queued. Waits for up to 10 seconds. */
     void stop() throws InterruptedException {
         execute(() -> stopped = true);
         thread.join(10_000);

@@ -5,7 +5,10 @@ import dev.attune.consensus.paxos.message.Ballot;
 import dev.attune.consensus.paxos.message.Message;
 import dev.attune.model.wire.MalformedException;
 
-/** Which messages of a peer reach the core: those that speak in its own name and of rounds that elections can reach. */
+/**
+ * Validates a peer's messages before they reach the core. A sender must own the ballot that it proposes in, and a round
+ * must be one that elections could have reached.
+ */
 final class Arrivals {
     /** How far ahead a round may be: more than years of elections, far less than what would exhaust rounds. */
     static final long ROUND_LEAD_MAX = 1L << 32;

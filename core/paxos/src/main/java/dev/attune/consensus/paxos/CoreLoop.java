@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The one thread that steps the core. What gathers while it works goes in together: proposals as one input, so that
- * they leave in one message, and readers under one request.
+ * The only thread that steps the core. Inputs that arrive while it is busy are drained together, and their proposals
+ * are merged into one input, so that they are sent in one message.
  */
 final class CoreLoop {
     private static final int DRAIN_MAX = 8192;
@@ -32,19 +32,19 @@ final class CoreLoop {
     private final Thread thread;
     private volatile boolean stopped;
 
-    // The steps whose appends are not durable yet, with the lowest slot of each; this thread's own.
+    // The steps whose appends are not durable yet, with the lowest slot of each. Only this thread accesses them.
     private final Deque<Appended> undurable = new ArrayDeque<>();
     private final Deque<Effects.Chosen> chosen = new ArrayDeque<>();
     private long nextTick = begin;
 
     private record Appended(long step, long lowest) {}
 
-    /** What the host does about events of this thread; must not block. */
+    /** Receives the events of this thread; must not block. */
     interface Listener {
-        /** Called for each fact after the chosen entries of its step were handed on. */
+        /** Called for each fact, after its step's chosen entries were passed on or queued until they are durable. */
         void fact(Fact fact);
 
-        /** Called after each turn, so that what others see of the core is kept up to date. */
+        /** Called after each iteration, to update the view of the core that other threads read. */
         void stepped();
 
         void failed(String reason, Throwable cause);
@@ -76,7 +76,7 @@ final class CoreLoop {
         inbox.add(input);
     }
 
-    /** How much waits; messages may be dropped when it is too much. */
+    /** Returns the number of queued inputs. Messages may be dropped if there are too many. */
     int waiting() {
         return inbox.size();
     }
@@ -137,7 +137,7 @@ final class CoreLoop {
         if (lowest < Long.MAX_VALUE) undurable.addLast(new Appended(effects.step(), lowest));
     }
 
-    /** Hands on what is chosen and durable here, so that the state is never ahead of the log it came from. */
+    /** Passes on the entries that are chosen and locally durable, so that the state is never ahead of the log. */
     private void release() {
         if (chosen.isEmpty()) return;
         long open = Long.MAX_VALUE;

@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The one thread that writes the log. Steps that gather while it syncs are the next group: one sync for all, and only
- * then what depends on them leaves (G5). The first failure ends it for good; nothing is tried again (G6).
+ * The only thread that writes the log. Steps that arrive during an fsync form the next group commit. Messages that
+ * depend on their writes are sent only after its fsync (G5). The first failure stops the thread permanently, without a
+ * retry (G6).
  */
 final class DiskLoop {
     private static final int GROUP_MAX = 4096;
@@ -23,7 +24,7 @@ final class DiskLoop {
     private final BlockingQueue<Effects> queue = new LinkedBlockingQueue<>();
     private final Thread thread;
 
-    /** What the host does about events of this thread; must not block. */
+    /** Receives the events of this thread; must not block. */
     interface Listener {
         void persisted(long step);
 
@@ -42,7 +43,7 @@ final class DiskLoop {
         thread.start();
     }
 
-    /** Takes over one step's writes and what waits for them. */
+    /** Queues one step's writes and the messages that wait for them. */
     void submit(Effects effects) {
         queue.add(effects);
     }
@@ -73,7 +74,7 @@ final class DiskLoop {
         if (!writes.isEmpty()) listener.persisted(group.get(group.size() - 1).step());
     }
 
-    /** Ends the thread after all that was submitted; false when it did not end in time. */
+    /** Stops the thread after the submitted writes. Returns false if it did not stop in time. */
     boolean stop() throws InterruptedException {
         queue.add(STOP);
         thread.join(TimeUnit.SECONDS.toMillis(10));

@@ -36,22 +36,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How members that lag far behind are brought on: by chosen entries from the log, or, when the log was cut, by a
- * snapshot that is offered and that the other side fetches piece by piece and checks as a whole.
+ * Catches up members that lag far behind. It sends them chosen entries from the log or, if those were compacted, offers
+ * a snapshot. The receiver fetches the snapshot in chunks and verifies it as a whole.
  */
 final class Exchange {
-    /** Kinds of messages beside the core's own. */
+    /** Message kinds in addition to those of the core. */
     static final int OFFER = 32;
 
     static final int CHUNK = 33;
 
-    /** Asks which configuration is in force in a snapshot, for a member that does not want the rest. */
+    /** Requests only the configuration of a snapshot, for a member that does not need the state. */
     static final int BASE = 34;
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int SNAPSHOT_CHUNK_BYTES = 512 << 10;
-    // Lines may be slow; one that is silent ends the call sooner.
+    // Allows for slow links. An unresponsive link fails the call sooner.
     private static final Duration CHUNK_PATIENCE = Duration.ofSeconds(60);
 
     private final int service;
@@ -66,10 +66,10 @@ final class Exchange {
     private final AtomicBoolean fetching = new AtomicBoolean();
 
     /**
-     * @param applied up to where the log certainly holds what is chosen: what the core knows chosen may not be written
-     *     yet, and something of a lower ballot lie in its place
-     * @param installer takes a snapshot that was fetched and is durable
-     * @param skipper for a witness, which goes on behind a snapshot without fetching it; else null
+     * @param applied the slot up to which the log certainly contains the chosen entries. A later entry that the core
+     *     knows to be chosen may not be written yet, and its slot may still contain one of a lower ballot
+     * @param installer receives a snapshot that was fetched and is durable
+     * @param skipper for a witness, which continues after a snapshot without fetching it; otherwise null
      */
     Exchange(
             PaxosOptions options,
@@ -90,7 +90,7 @@ final class Exchange {
         this.skipper = skipper;
     }
 
-    /** Goes on behind a peer's snapshot. */
+    /** Continues after a peer's snapshot without fetching it. */
     interface Skipper {
         void skip(long slot, Configuration configuration);
     }
@@ -113,7 +113,7 @@ final class Exchange {
                 try {
                     work.run();
                 } catch (IOException | RuntimeException e) {
-                    // Whoever lags asks again; a failing disk ends the member where it writes.
+                    // The lagging member asks again. If the disk is failing, the next write stops this member.
                     LOG.warn("event=catch-up-failed reason=\"{}\"", e.toString());
                 }
             });
@@ -147,7 +147,7 @@ final class Exchange {
                 new Encoder().byteValue(OFFER).varint(index).varint(size).toArray());
     }
 
-    /** Takes a message of a kind of this class; the answer of a chunk is its bytes. */
+    /** Handles a snapshot message. The response to a chunk request is the chunk's bytes. */
     CompletableFuture<byte[]> handle(MemberId from, byte[] message) {
         Decoder in = new Decoder(message);
         int kind = in.byteValue();

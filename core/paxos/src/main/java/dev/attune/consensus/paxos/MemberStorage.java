@@ -31,10 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Everything durable of one member: the log of accepted entries with promise and chosen mark, and the snapshots.
+ * The durable state of one member: the log of accepted entries, the promise, the chosen watermark and the snapshots.
  *
- * <p>Files that are damaged are set aside as they are, never cut short (G7). From then on, over restarts, a mark says
- * that this member may not vote until it was repaired.
+ * <p>Corrupt files are moved aside unchanged, and never truncated (G7). A marker file then keeps the member from
+ * voting, across restarts, until it is repaired.
  */
 final class MemberStorage implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberStorage.class);
@@ -56,9 +56,9 @@ final class MemberStorage implements AutoCloseable {
     }
 
     /**
-     * Opens the member's files, or makes them.
+     * Opens or creates the member's files.
      *
-     * @throws IOException when they are damaged and there is no other voter to learn from, or the disk fails
+     * @throws IOException if they are corrupt and there is no other voter to recover from, or if the disk fails
      */
     static MemberStorage open(PaxosOptions options, LogOptions disk) throws IOException {
         Path directory = options.directory();
@@ -97,7 +97,7 @@ final class MemberStorage implements AutoCloseable {
                 cause);
     }
 
-    /** What lies between snapshot and log, in words; null when nothing is missing. */
+    /** Describes the gap between the snapshot and the log; null if there is none. */
     static @Nullable String gap(DurableLog log, SnapshotFiles snapshots) throws IOException {
         long first = log.bounds().first();
         byte[] base = log.register(BASE);
@@ -126,13 +126,13 @@ final class MemberStorage implements AutoCloseable {
         }
     }
 
-    /** What the core needs to start with, and from where the host applies on its own. */
+    /** The core's initial state, and the snapshot after which the host replays the log. */
     record Start(Recovered recovered, long snapshot, Configuration snapshotConfiguration) {}
 
     /**
-     * Reads what is there. A log that ends before the newest snapshot begins anew behind it; so does one that does not
-     * say itself that all up to the snapshot is chosen: that may have come from a peer, and what the log holds before
-     * its end may be of ballots long given up.
+     * Reads the durable state. The log is restarted after the newest snapshot if it ends before that snapshot, or if
+     * its own chosen watermark does not reach it. In the second case, the snapshot may have come from a peer, and the
+     * log's entries up to there may belong to abandoned ballots.
      */
     Start recover(Configuration initial, long nonce) throws IOException {
         long slot = 0;
@@ -181,7 +181,7 @@ final class MemberStorage implements AutoCloseable {
         return entry;
     }
 
-    /** The entry at {@code slot}; null when the log does not have it (any more). Any thread. */
+    /** Returns the entry at {@code slot}; null if the log does not contain it. Callable from any thread. */
     @Nullable Entry read(long slot) throws IOException {
         LogRecord record = log.read(slot);
         return record == null ? null : PaxosRecordCodec.decode(record);
@@ -227,7 +227,7 @@ final class MemberStorage implements AutoCloseable {
         data.flush();
     }
 
-    /** Writes in order and, if any of it is to be relied on, syncs once. One thread. */
+    /** Writes in order, and fsyncs once if any of the writes must be durable. Not thread-safe. */
     void write(List<Effects.Write> writes) throws IOException {
         List<LogRecord> records = new ArrayList<>();
         boolean sync = false;

@@ -42,10 +42,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member of a Multi-Paxos group: the pure core between real threads, disk and links.
+ * One member of a Multi-Paxos group. It connects the pure core to threads, the disk and the network.
  *
- * <p>Three threads hand work on in one direction: one steps the core, one writes the log and sends what had to wait for
- * it, one applies. A failed write ends the member (G6). The state never holds what this member's log may lose.
+ * <p>Three threads form a pipeline. One steps the core, one writes the log and sends the messages that wait for those
+ * writes, and one applies entries. A failed write stops the member (G6). The state never contains an entry that this
+ * member's log could still lose.
  */
 public final class PaxosLog implements ReplicatedLog {
     /** The peer transport's service that carries Paxos. */
@@ -54,7 +55,7 @@ public final class PaxosLog implements ReplicatedLog {
     private static final Logger LOG = LoggerFactory.getLogger(PaxosLog.class);
     private static final int EXCHANGE_THREADS = 2;
     private static final int SNAPSHOTS_KEPT = 2;
-    // Beyond, messages are dropped, as if the network had.
+    // Beyond this limit, messages are dropped, as if the network had lost them.
     private static final int INBOX_MAX = 1 << 16;
 
     private final PaxosOptions options;
@@ -78,7 +79,7 @@ public final class PaxosLog implements ReplicatedLog {
     // The round this member leads in, as reported to the state machine. Only the core thread uses it.
     private long leadingRound;
 
-    /** What others see of the core. */
+    /** The core's state as other threads see it. */
     private record View(
             PaxosRole role,
             Optional<MemberId> leader,
@@ -126,13 +127,13 @@ public final class PaxosLog implements ReplicatedLog {
     }
 
     /**
-     * Opens the member's files below {@link PaxosOptions#directory()}, brings the state machine up to what they say and
-     * takes part from then on. A member whose files are damaged follows without a vote until the others have sent it
-     * what it may have helped to decide.
+     * Opens the member's files in {@link PaxosOptions#directory()}, restores the state machine from them and starts the
+     * member. A member with corrupt files follows without voting until the others have sent it everything that it may
+     * have helped to decide.
      *
-     * @param onFatal is called once if the member cannot go on, for instance after a failed fsync (G6), on a thread of
-     *     its own: the process should end
-     * @throws IOException when the files cannot be opened, or are damaged with nobody there to learn from
+     * @param onFatal called once, on its own thread, if the member cannot continue, for example after a failed fsync
+     *     (G6); the process should then exit
+     * @throws IOException if the files cannot be opened, or are corrupt and there is no other voter to recover from
      */
     public static PaxosLog start(
             PaxosOptions options, StateMachine machine, PeerTransport transport, BiConsumer<String, Throwable> onFatal)
@@ -140,7 +141,7 @@ public final class PaxosLog implements ReplicatedLog {
         return start(options, LogOptions.defaults(), machine, transport, onFatal);
     }
 
-    /** The same with other settings of the log on disk. */
+    /** Starts a member with custom settings for the log on disk. */
     public static PaxosLog start(
             PaxosOptions options,
             LogOptions disk,
@@ -152,16 +153,16 @@ public final class PaxosLog implements ReplicatedLog {
     }
 
     /**
-     * The same for a witness, which votes and keeps no state: nothing is applied here, and nothing can be read.
+     * Starts a witness, which votes but stores no state. It applies nothing and serves no reads.
      *
-     * @throws IOException also when the group takes this member for one that keeps its state
+     * @throws IOException also if the group's configuration lists this member as one that stores state
      */
     public static PaxosLog startWitness(
             PaxosOptions options, PeerTransport transport, BiConsumer<String, Throwable> onFatal) throws IOException {
         return start(options, new NoState(), transport, onFatal);
     }
 
-    /** The same on files that the member closes with itself. */
+    /** Starts a member on open storage. Closing the member closes the storage. */
     static PaxosLog start(
             PaxosOptions options,
             MemberStorage storage,
@@ -184,7 +185,10 @@ public final class PaxosLog implements ReplicatedLog {
         return log;
     }
 
-    /** Why this member cannot be what the group takes it for; null when it can. */
+    /**
+     * Returns an error message if the configuration and this member disagree on whether it is a witness; otherwise
+     * null.
+     */
     private @Nullable String misfit(Configuration members) {
         MemberId self = options.self();
         if (!members.contains(self) || members.isWitness(self) == witness) return null;
@@ -351,15 +355,15 @@ public final class PaxosLog implements ReplicatedLog {
                     state.writeTo(room.sparing(out));
                 });
                 storage.snapshots().prune(SNAPSHOTS_KEPT);
-                // What lies between the last two stays, for followers that lag a little.
+                // Retain the entries between the last two snapshots, for followers that lag slightly.
                 loop.submit(new Input.SnapshotTaken(index, newest));
             } else {
-                // Asked for again without anything new: the log before it is not wanted any more.
+                // Nothing was applied since the last snapshot, so compact the log up to it.
                 loop.submit(new Input.SnapshotTaken(newest, newest));
             }
             result.complete(index);
         } catch (IOException | RuntimeException e) {
-            // Nothing is lost but the cut of the log; the next snapshot tries again.
+            // Only the log's compaction is delayed, until the next snapshot.
             result.completeExceptionally(new AttuneException(ErrorCode.INTERNAL, "snapshot: " + e.getMessage(), e));
         }
     }
@@ -378,7 +382,7 @@ public final class PaxosLog implements ReplicatedLog {
         });
     }
 
-    /** Reports the first failure on a thread of its own; from here on nothing leaves this member any more. */
+    /** Reports the first failure on a new thread. The core's messages are no longer sent afterwards. */
     private void fail(String reason, Throwable cause) {
         if (closed.get() || !failed.compareAndSet(false, true)) return;
         loop.abandon();
@@ -398,7 +402,7 @@ public final class PaxosLog implements ReplicatedLog {
             loop.stop();
             boolean written = disk.stop();
             applies.stop();
-            // Who writes a snapshot reads the state's file, which an interrupt would close.
+            // The snapshot writer reads the state's file, which an interrupt would close.
             snapshots.shutdown();
             background.shutdownNow();
             background.awaitTermination(5, TimeUnit.SECONDS);
@@ -412,7 +416,7 @@ public final class PaxosLog implements ReplicatedLog {
         }
     }
 
-    /** What follows from applied entries. */
+    /** Handles the events of the apply thread. */
     private final class Applied implements ApplyLoop.Listener {
         @Override
         public void result(long proposal, byte[] result) {
@@ -432,7 +436,7 @@ public final class PaxosLog implements ReplicatedLog {
         }
     }
 
-    /** What follows from durable writes. */
+    /** Handles the events of the log writer. */
     private final class Written implements DiskLoop.Listener {
         @Override
         public void persisted(long step) {
@@ -445,7 +449,7 @@ public final class PaxosLog implements ReplicatedLog {
         }
     }
 
-    /** What follows from steps of the core. */
+    /** Handles the events of the core's thread. */
     private final class Stepped implements CoreLoop.Listener {
         @Override
         public void fact(Fact fact) {

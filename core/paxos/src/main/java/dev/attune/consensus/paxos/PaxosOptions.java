@@ -10,14 +10,16 @@ import java.time.Duration;
  * Settings of one Paxos member.
  *
  * @param group names the group in its snapshots; the same on all members, 1 to 100 characters
- * @param initial who decides, and how, when nothing is on disk yet; without voters the member waits to be added
- * @param directory everything durable of this member lies below it
- * @param begun whether the member took part before, so that missing files are damage and no beginning
- * @param electionTimeout how long a silent leader is waited for, 100 ms to 1 min; heartbeats come ten times as often
- * @param commandBytesMax longest command, larger ones fail with TOO_LARGE; 1 KiB to 8 MiB
- * @param proposalsMax proposals under way at once, more fail with OVERLOADED; 1 to 65,536
- * @param snapshotEntries a snapshot is written, and the log cut, after as many entries, once they outgrow the last one
- * @param snapshotBytes the same after as many bytes of commands
+ * @param initial the configuration to use if the disk is empty; without voters the member waits to be added
+ * @param directory contains all durable files of this member
+ * @param begun whether the member took part before, in which case missing files mean data loss
+ * @param electionTimeout how long to wait for an unresponsive leader, 100 ms to 1 min; heartbeats come ten times as
+ *     often
+ * @param commandBytesMax the maximum size of a command; larger ones fail with TOO_LARGE; 1 KiB to 8 MiB
+ * @param proposalsMax the maximum number of proposals in progress; more fail with OVERLOADED; 1 to 65,536
+ * @param snapshotEntries the number of entries after which a snapshot is written and the log compacted, once they
+ *     outgrow the last snapshot
+ * @param snapshotBytes the same threshold in bytes of commands
  */
 public record PaxosOptions(
         MemberId self,
@@ -45,7 +47,10 @@ public record PaxosOptions(
             throw new IllegalArgumentException(name + ": " + value + " (expected: " + min + ".." + max + ")");
     }
 
-    /** Election timeout 1 s, commands to 4 MiB, 8,192 proposals at once, a snapshot each 100,000 entries or 64 MiB. */
+    /**
+     * Returns the defaults: an election timeout of 1 s, commands up to 4 MiB, 8,192 concurrent proposals, and a
+     * snapshot every 100,000 entries or 64 MiB.
+     */
     public static PaxosOptions of(MemberId self, String group, Membership initial, Path directory) {
         return new PaxosOptions(
                 self,
@@ -74,7 +79,7 @@ public record PaxosOptions(
                 snapshotBytes);
     }
 
-    /** Other quorums than a majority, or witnesses. */
+    /** Returns these options with another initial configuration, such as one with witnesses or non-majority quorums. */
     public PaxosOptions withInitial(Configuration other) {
         return new PaxosOptions(
                 self,
@@ -89,7 +94,6 @@ public record PaxosOptions(
                 snapshotBytes);
     }
 
-    /** Says whether the member took part before. */
     public PaxosOptions withBegun(boolean before) {
         return new PaxosOptions(
                 self,

@@ -11,8 +11,8 @@ import dev.attune.storage.log.LogRecord;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Entries and registers as they lie in the durable log. A record's term is the ballot's round, its kind the entry's,
- * and its payload the ballot's owner before the value.
+ * Encodes and decodes the entries and registers of the durable log. A record's term is the ballot's round, its kind the
+ * entry's, and its payload the ballot's owner followed by the value.
  */
 final class PaxosRecordCodec {
     private static final Entry.Kind[] KINDS = Entry.Kind.values();
@@ -66,6 +66,6 @@ final class PaxosRecordCodec {
         return new Base(in.fixed64(), ConfigurationCodec.decode(in.byteArray()));
     }
 
-    /** Where a log begins that has no snapshot before it. */
+    /** The slot and configuration after which a log without a snapshot starts. */
     record Base(long slot, Configuration configuration) {}
 }

@@ -8,7 +8,7 @@ import dev.attune.storage.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Brings a state up to the end of a stopped Paxos member's files. */
+/** Replays a stopped Paxos member's snapshot and log into a state machine. */
 public final class PaxosReplay {
     private PaxosReplay() {}
 

@@ -9,15 +9,16 @@ import dev.attune.storage.snapshot.SnapshotHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 
-/** Makes the files of a member that begins with a state from elsewhere, as if it had been in the group all along. */
+/** Creates the files for a member that starts from an existing state, as if it had always been in the group. */
 public final class PaxosSeed {
     private PaxosSeed() {}
 
     /**
-     * Writes a snapshot of {@code state} and an empty log behind it. All members of the group begin with equal states.
+     * Writes a snapshot of {@code state} and an empty log that follows it. All members of the group must start with
+     * equal states.
      *
-     * @param options whose directory must not exist yet
-     * @param term the round that elections begin above
+     * @param options the member's options, whose directory must not exist yet
+     * @param term the round above which elections start
      */
     public static void write(PaxosOptions options, StateMachine.Frozen state, long term) throws IOException {
         Files.createDirectories(options.directory());

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits for what: each request of this member under the id that the core knows it by. */
+/** The futures of this member's pending requests, by the ids that the core uses. */
 final class PendingRequests {
     private final Map<Long, CompletableFuture<byte[]>> proposals = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<Long>> reads = new ConcurrentHashMap<>();
@@ -23,7 +23,7 @@ final class PendingRequests {
         return ids.incrementAndGet();
     }
 
-    /** The future of a new proposal; null when {@code max} are under way. */
+    /** Returns the future of a new proposal; null if {@code max} are already in progress. */
     @Nullable CompletableFuture<byte[]> proposal(long id, int max) {
         if (proposing.incrementAndGet() > max) {
             proposing.decrementAndGet();
@@ -53,12 +53,12 @@ final class PendingRequests {
         return proposal;
     }
 
-    /** The reader under {@code id}, who is not waiting any more. */
+    /** Removes and returns the future of a read; null if it is no longer pending. */
     @Nullable CompletableFuture<Long> takeRead(long id) {
         return reads.remove(id);
     }
 
-    /** Answers whoever a fact of the core is about. */
+    /** Completes the request that a fact of the core refers to. */
     void settle(Fact fact) {
         if (fact instanceof Fact.ProposalRefused it)
             fail(takeProposal(it.id()), ErrorCode.NOT_LEADER, "this member does not lead");
@@ -82,7 +82,7 @@ final class PendingRequests {
         if (result != null) result.completeExceptionally(new AttuneException(code, reason));
     }
 
-    /** The member takes no part any more: what was proposed may still be applied by others. */
+    /** Fails all requests when the member stops. Other members may still apply its proposals. */
     void failAll() {
         for (Long id : List.copyOf(proposals.keySet()))
             fail(takeProposal(id), ErrorCode.OUTCOME_UNKNOWN, "this member stopped meanwhile");

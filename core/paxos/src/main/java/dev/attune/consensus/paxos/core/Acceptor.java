@@ -8,18 +8,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The acceptor and learner. It accepts prefixes only: entries of a ballot go in in slot order, each behind the one
- * before, so that what it holds in a ballot is one number and acknowledged as one.
+ * The acceptor and learner. It accepts the entries of a ballot only in slot order and without gaps, so one slot number
+ * describes and acknowledges everything that it holds in that ballot.
  */
 final class Acceptor {
     private final MemberState state;
     private final Runnable stepDown;
-    // The last Accept of the ballot followed.
+    // The sequence number of the latest Accept in the current ballot.
     private long lastSeq;
-    // How far a witness has forgotten.
+    // The slot up to which a witness has compacted its log.
     private long trimmed;
 
-    /** @param stepDown makes this member a follower, whatever it was */
+    /**
+     * @param stepDown makes this member a follower, whatever its role
+     */
     Acceptor(MemberState state, Runnable stepDown) {
         this.state = state;
         this.stepDown = stepDown;
@@ -92,14 +94,14 @@ final class Acceptor {
                     from, new Message.Accepted(accept.ballot(), state.held, state.settled, !state.damaged));
     }
 
-    /** A witness keeps only what some other voter may still have to learn. */
+    /** Compacts a witness's log, which retains only entries that another voter may still need. */
     private void trim(long through) {
         state.trim = Math.max(state.trim, through);
         if (!state.configuration().isWitness(state.self)) return;
         long upTo = Math.min(through, state.ledger.chosen());
-        // Behind it the configuration in force now must hold already.
+        // The current configuration must already apply after the compaction point.
         if (upTo < state.ledger.configurationSince()) return;
-        // While others have more to settle little is gained by each step; when this is all, it need not wait.
+        // Compact in batches while catching up with the trim point, but at once when it is reached.
         boolean last = upTo == through && upTo > trimmed;
         if (!last && upTo < trimmed + Math.max(1, state.options.windowSlots() / 4)) return;
         trimmed = upTo;

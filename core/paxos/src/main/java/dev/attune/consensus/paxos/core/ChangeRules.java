@@ -6,12 +6,12 @@ import dev.attune.consensus.paxos.quorum.Configuration;
 import dev.attune.model.ErrorCode;
 import java.util.Optional;
 
-/** Which membership changes make sense, and the configuration after one. */
+/** Validates membership changes, and computes the resulting configuration. */
 final class ChangeRules {
     private ChangeRules() {}
 
     /**
-     * Why a change is refused.
+     * Returns the refusal of a change; empty if the change is allowed.
      *
      * @param lag how many chosen slots the member is not known to hold
      */

@@ -6,13 +6,13 @@ import dev.attune.consensus.paxos.quorum.Configuration;
 import java.util.Optional;
 
 /**
- * Which configurations of a log count: those whose number follows the one in force. Others were proposed by a leader
- * that did not know of a change and must have no effect, on any member.
+ * Decides which configuration entries take effect: those whose number follows that of the active configuration. Any
+ * other was proposed by a leader that did not know of a change, and must have no effect on any member.
  */
 public final class ConfigurationChain {
     private ConfigurationChain() {}
 
-    /** The configuration in force behind {@code entry} when it changes it; empty when it does not. */
+    /** Returns the configuration that {@code entry} activates; empty if it activates none. */
     public static Optional<Configuration> changeBy(Entry entry, Configuration inForce) {
         if (entry.kind() != Entry.Kind.CONFIGURATION) return Optional.empty();
         Configuration next = ConfigurationCodec.decode(entry.value());

@@ -5,13 +5,14 @@ import dev.attune.consensus.MemberId;
 /**
  * Settings of one core.
  *
- * @param electionMillis how long a silent leader is waited for; up to as much again is added by chance
- * @param heartbeatMillis how often a leader makes itself heard; several times within {@code electionMillis}
- * @param windowSlots most slots proposed and not yet chosen, and most slots under way to one follower
- * @param windowBytes the same in bytes
- * @param messageBytes where a message with entries is closed; a single larger entry still travels, alone
- * @param cacheSlots most chosen entries kept in memory for followers that lag a little
- * @param cacheBytes the same in bytes
+ * @param electionMillis how long to wait for an unresponsive leader; a random delay of up to the same length is added
+ * @param heartbeatMillis the interval between a leader's heartbeats; at most half of {@code electionMillis}
+ * @param windowSlots the maximum number of slots that are proposed but not chosen, and of slots in flight to one
+ *     follower
+ * @param windowBytes the same limit in bytes
+ * @param messageBytes the size limit for the entries of one message; a single larger entry is sent alone
+ * @param cacheSlots the maximum number of chosen entries cached for followers that lag slightly
+ * @param cacheBytes the same limit in bytes
  */
 public record CoreOptions(
         MemberId self,

@@ -8,15 +8,16 @@ import dev.attune.consensus.paxos.quorum.Configuration;
 import java.util.List;
 
 /**
- * What a host must do after one step. The order within a list counts; between the lists:
+ * The actions that a host must perform after one step. Order matters within each list. Between the lists, these rules
+ * apply:
  *
  * <ul>
- *   <li>{@code writes} go to the log behind those of all earlier steps; once they and all earlier ones are durable the
- *       host sends {@code sendOnceDurable} and steps {@link Input.Persisted} (one for many steps is enough). A step
- *       without writes counts as durable as soon as all earlier ones are. After a crash nothing unsynced, or only a
- *       prefix of it, may be left.
- *   <li>{@code sendNow} may leave at once. Any message may get lost.
- *   <li>{@code chosen} is applied in order; it does not wait for the local writes.
+ *   <li>{@code writes} are appended to the log after those of all earlier steps. Once they and all earlier ones are
+ *       durable, the host sends {@code sendOnceDurable} and steps {@link Input.Persisted}, which may cover many steps.
+ *       A step without writes is durable as soon as all earlier ones are. A crash may lose all unsynced writes, or
+ *       leave only a prefix of them.
+ *   <li>{@code sendNow} may be sent at once. Any message may be lost.
+ *   <li>{@code chosen} is applied in order, and need not wait for the local writes.
  * </ul>
  *
  * @param step the number of the step, from 1
@@ -32,9 +33,9 @@ public record Effects(
     public record Outgoing(MemberId to, Message message) {}
 
     /**
-     * A chosen entry, handed out once, in slot order without gaps (but for those a snapshot covers).
+     * A chosen entry. Each is returned once, in slot order, without gaps except for slots that a snapshot covers.
      *
-     * @param proposal the id of the proposal it was made for on this member, else 0
+     * @param proposal the id of this member's proposal for it; otherwise 0
      */
     public record Chosen(Entry entry, long proposal) {}
 
@@ -43,34 +44,37 @@ public record Effects(
         /** An accepted entry; replaces one at the same slot, later ones stay. Slots never leave a gap. */
         record Append(Entry entry) implements Write {}
 
-        /** The acceptor takes part in no lower ballot any more. */
+        /** The acceptor's promise to reject all lower ballots. */
         record SetPromised(Ballot ballot) implements Write {}
 
         /**
-         * A watermark that saves learning again.
+         * The chosen watermark, which avoids learning entries again after a restart.
          *
-         * @param change whether a change of members lies below it that was not below the one before: then what is
-         *     acknowledged later relies on it. Else it may be lost and need not be synced for its own sake
+         * @param change whether it covers a membership change that the previous watermark did not, in which case later
+         *     acknowledgements depend on it. Otherwise it may be lost, and needs no fsync of its own
          */
         record SetChosen(long slot, boolean change) implements Write {
-            /** Whether anything relies on it. */
+            /** Returns true if nothing depends on this write being durable. */
             public boolean mayBeLost() {
                 return !change;
             }
         }
 
-        /** All slots up to {@code slot} are chosen and in a snapshot: forget them. The log may end before. */
+        /**
+         * Compacts the log up to {@code slot}. Those slots are chosen and in a snapshot. The log may end before {@code
+         * slot}.
+         */
         record CutHead(long slot) implements Write {}
 
         /**
-         * A witness has no snapshots: all slots up to {@code slot} are chosen and those who keep state can do without
-         * it for them; forget them and remember where the log begins.
+         * Compacts the log of a witness, which has no snapshots, and records where the log now starts. All slots up to
+         * {@code slot} are chosen, and the members with state no longer need them from the witness.
          *
-         * @param configuration in force behind {@code slot}
+         * @param configuration the configuration that is active after {@code slot}
          */
         record CutWitness(long slot, Configuration configuration) implements Write {}
 
-        /** The damage is repaired: this member votes again, also after a restart. */
+        /** Records that the repair is complete, so that this member votes again, also after a restart. */
         record SetSound() implements Write {}
     }
 }

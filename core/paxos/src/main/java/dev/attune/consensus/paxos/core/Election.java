@@ -12,11 +12,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The prober and the proposer's phase 1. A probe asks first whether a quorum misses its leader too and changes nothing,
- * so a member that was cut off deposes nobody. Then one prepare stands for all open slots.
+ * The probe (pre-vote) and the proposer's phase 1. A probe first asks whether a quorum has lost its leader too. It
+ * changes no state, so a partitioned member cannot depose a leader. One prepare then covers all open slots.
  *
- * <p>A proposer merges only promises of acceptors that know no more chosen slots than itself; from others it first
- * learns. Otherwise it might propose at a slot whose acceptors have already forgotten what was chosen there.
+ * <p>A proposer merges only the promises of acceptors that know no more chosen slots than it does. From any other
+ * acceptor, it first fetches the chosen entries. Otherwise it might propose at a slot whose chosen value the acceptors
+ * have already compacted.
  */
 final class Election {
     private final MemberState state;
@@ -38,7 +39,7 @@ final class Election {
         this.state = state;
     }
 
-    /** How far the promise of one acceptor has come, page by page. */
+    /** The progress of one acceptor's paginated promise. */
     private static final class Pages {
         private long next;
         private boolean complete;
@@ -53,7 +54,7 @@ final class Election {
         return state.role == PaxosRole.PREPARING && collecting;
     }
 
-    /** Asks the voters whether they would welcome an election; true when this member's own vote is enough. */
+    /** Asks the voters whether they would support an election. Returns true if this member's own vote is enough. */
     boolean probe() {
         state.role = PaxosRole.PROBING;
         state.leader = java.util.Optional.empty();
@@ -82,20 +83,21 @@ final class Election {
         state.out.send(prober, new Message.ProbeReply(probe.next(), welcome, state.promised, state.ledger.chosen()));
     }
 
-    /** Says how much is known here, as an answer to a probe that nobody sent. */
+    /** Sends this member's promise and chosen slot to the voters, as an unsolicited probe reply. */
     void notifyVoters() {
         Message notice = new Message.ProbeReply(Ballot.ZERO, false, state.promised, state.ledger.chosen());
         for (MemberId voter : state.otherVoters()) state.out.send(voter, notice);
     }
 
-    /** True when a quorum welcomes the election. */
+    /** Handles a probe reply. Returns true once a quorum supports the election. */
     boolean onProbeReply(MemberId voter, Message.ProbeReply reply) {
         state.saw(reply.promised());
         boolean probing = state.role == PaxosRole.PROBING;
         boolean missesLeader = probing || (state.role == PaxosRole.FOLLOWER && state.leader.isEmpty());
         if (missesLeader && reply.chosen() > state.ledger.chosen()) {
-            // Perhaps a change of members is among it, and waiting for votes in vain would never end. After such a
-            // change the voters may be others, and only this tells them which rounds are taken.
+            // The missing entries may include a membership change, without which this member would wait for votes
+            // forever. The voters may differ after such a change, and only this promise tells them which rounds are
+            // taken.
             state.out.reached(probing ? CoverageMarker.PROBER_LEARNT : CoverageMarker.TOLD_BY_AN_ONLOOKER);
             if (reply.promised().compareTo(state.promised) > 0) state.promise(reply.promised());
             state.out.send(voter, new Message.Fetch(state.ledger.chosen() + 1));
@@ -114,11 +116,11 @@ final class Election {
         state.leader = java.util.Optional.empty();
         state.deadline = state.now + state.spread(state.options.electionMillis());
         begin();
-        // The ballot must never be taken again, not even after a crash, once anybody knows of it.
+        // Once another member knows the ballot, it must never be reused, even after a crash.
         for (MemberId voter : state.otherVoters()) state.out.sendOnceDurable(voter, new Message.Prepare(ballot, from));
     }
 
-    /** Phase 1 of the same ballot from what is chosen by now, under the configuration in force by now. */
+    /** Repeats phase 1 with the same ballot, from the first unchosen slot and under the active configuration. */
     void prepareAgain() {
         begin();
         ask();
@@ -185,12 +187,12 @@ final class Election {
         state.out.send(voter, new Message.Fetch(state.ledger.chosen() + 1));
     }
 
-    /** To be called when more is chosen than before; phase 1 begins again once all that was heard of is known. */
+    /** Call this when more slots are chosen. Restarts phase 1 once all reported chosen entries have been learned. */
     void onLearnt() {
         if (collecting() && state.ledger.chosen() >= Math.max(from, teacherChosen)) prepareAgain();
     }
 
-    /** Whether a quorum has promised, and completely. */
+    /** Returns whether a quorum has sent complete promises. */
     boolean won() {
         if (!collecting() || ownPromiseStep != 0 || state.ledger.chosen() >= from) return false;
         SortedSet<MemberId> complete = new TreeSet<>();
@@ -201,10 +203,10 @@ final class Election {
     }
 
     /**
-     * Accepts for itself, in its ballot, what may have been chosen; up to a configuration that is not decided yet,
-     * because what lies behind that needs phase 1 under it.
+     * Accepts locally, in this member's ballot, every value that may have been chosen. Stops at an undecided
+     * configuration, because later slots need a phase 1 under that configuration.
      *
-     * @return the slot of such a configuration, else 0
+     * @return the slot of that configuration; 0 if there is none
      */
     long proposeAgain() {
         collecting = false;

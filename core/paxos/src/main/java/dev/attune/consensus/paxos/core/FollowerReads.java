@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads on a follower: the leader is asked for a barrier. What is asked carries a number that no earlier life of this
- * member used, so that a late answer never passes for that of another read (G3).
+ * Reads on a follower, which requests a barrier from the leader. Each request carries a number that no earlier run of
+ * this member used, so a late response is never mistaken for that of another read (G3).
  */
 final class FollowerReads {
     private final MemberState state;

@@ -6,9 +6,9 @@ import dev.attune.consensus.paxos.message.Message;
 import dev.attune.consensus.paxos.quorum.Configuration;
 import java.util.List;
 
-/** What may happen to a core. Ids are the host's, positive, and come back in effects. */
+/** An input to the core. Ids are positive, assigned by the host, and returned in effects. */
 public sealed interface Input {
-    /** Time passes. {@code nowMillis} is of any clock that does not go back; safety does not depend on it (G3). */
+    /** Time passes. {@code nowMillis} is from any monotonic clock; safety does not depend on it (G3). */
     record Tick(long nowMillis) implements Input {}
 
     /** A message arrived; it may be late, repeated or out of order. */
@@ -17,13 +17,13 @@ public sealed interface Input {
     /** An established connection to {@code member} closed: a hint that it died. */
     record Disconnected(MemberId member) implements Input {}
 
-    /** Clients want commands appended; those that gathered go in together and leave in one message. */
+    /** Commands to append. The commands of one batch are sent together. */
     record Proposed(List<Proposal> proposals) implements Input {}
 
     /** All {@link Effects#writes()} of steps up to this one are durable. */
     record Persisted(long step) implements Input {}
 
-    /** A reader wants to know from which slot on a local read is linearizable. */
+    /** Requests the slot from which a local read is linearizable. */
     record ReadRequested(long id) implements Input {}
 
     /** An operator wants another membership. */
@@ -38,7 +38,7 @@ public sealed interface Input {
     /**
      * A snapshot of the state up to {@code slot} is durable here.
      *
-     * @param cutThrough the log up to there may be forgotten; at most {@code slot}
+     * @param cutThrough the slot up to which the log may be compacted; at most {@code slot}
      */
     record SnapshotTaken(long slot, long cutThrough) implements Input {}
 
@@ -46,8 +46,8 @@ public sealed interface Input {
     record SnapshotInstalled(long slot, Configuration configuration) implements Input {}
 
     /**
-     * A peer has a snapshot up to {@code slot}, in which {@code configuration} is in force; this member is a witness
-     * and goes on behind it without having it.
+     * A peer has a snapshot up to {@code slot}, in which {@code configuration} is active. This member is a witness, and
+     * continues after that snapshot without fetching it.
      */
     record SnapshotSkipped(long slot, Configuration configuration) implements Input {}
 

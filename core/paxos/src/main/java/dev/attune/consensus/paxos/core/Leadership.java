@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The proposer in phase 2, from the end of phase 1 until it steps down. Proposals are pipelined up to the window. A
- * configuration is a stop sign: nothing is proposed behind it until it is chosen under the one before, and all behind
- * it is decided by the new one (G11).
+ * configuration is a stop sign: nothing is proposed after it until it is chosen under the previous configuration, and
+ * the new one decides all later slots (G11).
  */
 final class Leadership {
     private final MemberState state;
@@ -26,13 +26,13 @@ final class Leadership {
     private final ReadRounds reads;
     private final Deque<Input.Proposal> waiting = new ArrayDeque<>();
     private final Deque<Written> written = new ArrayDeque<>();
-    // An entry of this ballot whose choice proves that this member leads.
+    // The slot of an entry in this ballot. Once it is chosen, this member is the leader.
     private long barrier;
-    // The configuration that is not chosen yet, 0 for none.
+    // The slot of a configuration that is not chosen yet; 0 for none.
     private long stopSlot;
-    // The entry behind a change of this leader, until it is chosen; 0 for none.
+    // The slot of the no-op after this leader's membership change, until it is chosen; 0 for none.
     private long settlingSlot;
-    // The request that the change under way came from, 0 for none.
+    // The request id of the membership change in progress; 0 for none.
     private long changeRequest;
     private @Nullable Transfer transfer;
     private long lastHeartbeat;
@@ -41,15 +41,15 @@ final class Leadership {
 
     private record Transfer(long id, MemberId to, long deadline) {}
 
-    // When the member to take over was last asked to; the beginning of time when not yet.
+    // When the successor was last asked to take over; Long.MIN_VALUE if it has not been asked.
     private long askedAt = Long.MIN_VALUE;
 
-    /** What became of a leadership after something was chosen. */
+    /** The leader's next action after entries were chosen. */
     enum Next {
         GO_ON,
         /** An earlier ballot's configuration is decided: phase 1 is needed under it. */
         PREPARE_AGAIN,
-        /** This member is no voter any more. */
+        /** This member is no longer a voter. */
         LEAVE
     }
 
@@ -99,7 +99,10 @@ final class Leadership {
         replication.send();
     }
 
-    /** A damaged member waits until all up to {@code slot} is chosen: where nobody writes, there is nothing to choose. */
+    /**
+     * Proposes no-ops up to {@code slot}. A member under repair waits for that slot to be chosen, which would never
+     * happen on an idle log.
+     */
     void fillTo(long slot) {
         long end = Math.min(slot, state.ledger.chosen() + state.options.windowSlots());
         if (end <= state.held || !open() || !waiting.isEmpty()) return;
@@ -119,7 +122,7 @@ final class Leadership {
         if (any) noteWritten();
     }
 
-    /** Whether this member is removed and only stays until the others can do without it. */
+    /** Returns whether this member was removed, and leads only until the new members have recorded the change. */
     private boolean leaving() {
         return settlingSlot != 0 && !state.eligible();
     }
@@ -145,7 +148,7 @@ final class Leadership {
         replication.send();
     }
 
-    /** Chooses what can be, and does what that allows. */
+    /** Chooses the slots that a quorum holds, and continues the work that was waiting for them. */
     Next advance() {
         state.ledger.choose(replication.choosable());
         long chosen = state.ledger.chosen();
@@ -166,7 +169,7 @@ final class Leadership {
             state.role = PaxosRole.LEADER;
             state.leader = Optional.of(state.self);
         }
-        // Who is left after a change may be nobody that would confirm anything.
+        // After a membership change, there may be no follower left whose confirmation would trigger this check.
         reads.check();
         flush();
         replication.send();
@@ -175,9 +178,9 @@ final class Leadership {
     }
 
     /**
-     * Has the new members choose an entry behind the change. Whoever accepts it notes in the same write that the change
-     * is chosen, so when it is chosen too, a quorum of the new members knows that for good. Before, those who were
-     * removed may be the only ones to tell, and must not be switched off.
+     * Proposes a no-op after a membership change, for the new members to choose. An acceptor records in the same write
+     * that the change is chosen. So once the no-op is chosen, a quorum of the new members knows of the change durably.
+     * Until then, the removed members may be the only ones that know, and must not be shut down.
      */
     private void settle() {
         append(Entry.Kind.NOOP, new byte[0], 0);
@@ -192,7 +195,7 @@ final class Leadership {
         return Next.LEAVE;
     }
 
-    /** Lets the voter that is furthest stand for election. */
+    /** Asks the most up-to-date voter to start an election. */
     void resign() {
         MemberId successor = replication.successor();
         if (successor != null) state.out.send(successor, new Message.TakeOver(ballot));
@@ -262,7 +265,7 @@ final class Leadership {
         state.out.send(transfer.to(), new Message.TakeOver(ballot));
     }
 
-    /** False when this member must step down because it does not hear a quorum. */
+    /** Returns false if this member must step down because it has lost contact with a quorum. */
     boolean tick() {
         if (!replication.hearsQuorumSince(state.now - 2 * state.options.electionMillis())) {
             state.out.reached(CoverageMarker.STEPPED_DOWN_WITHOUT_QUORUM);
@@ -283,7 +286,7 @@ final class Leadership {
         return true;
     }
 
-    /** Tells everybody who waits; nothing may be called any more. */
+    /** Completes all pending requests. No method may be called afterwards. */
     void end() {
         reads.refuseAll();
         for (Input.Proposal proposal : waiting) state.out.fact(new Fact.ProposalRefused(proposal.id()));

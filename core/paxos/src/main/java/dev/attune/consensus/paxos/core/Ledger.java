@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a member holds: entries it accepted, up to where they are chosen, and the configuration in force behind that.
- * All open entries are in memory, and as many chosen ones as the options allow.
+ * A member's accepted entries, its chosen watermark, and the configuration that is active after that watermark. All
+ * open entries are in memory, and as many chosen ones as the options allow.
  */
 final class Ledger {
     private final CoreOptions options;
@@ -37,7 +37,7 @@ final class Ledger {
         }
     }
 
-    /** All slots up to it are chosen. */
+    /** Returns the slot up to which all slots are chosen. */
     long chosen() {
         return chosen;
     }
@@ -60,7 +60,7 @@ final class Ledger {
         return configuration;
     }
 
-    /** The configuration in force was so behind this slot already. */
+    /** Returns a slot after which the current configuration is known to be active. */
     long configurationSince() {
         return configurationSince;
     }
@@ -75,7 +75,7 @@ final class Ledger {
         return slot >= ring.first() && slot <= ring.last() ? ring.get(slot).ballot() : Ballot.ZERO;
     }
 
-    /** Accepts an entry behind {@link #chosen()}; nothing happens when it is there in this very ballot. */
+    /** Accepts an entry after {@link #chosen()}. Does nothing if the slot already has an entry of the same ballot. */
     void accept(Entry entry, long proposal) {
         long slot = entry.slot();
         if (slot <= chosen)
@@ -91,7 +91,7 @@ final class Ledger {
         out.write(new Effects.Write.Append(entry));
     }
 
-    /** All slots up to {@code slot}, which are held, are chosen. */
+    /** Marks all slots up to {@code slot} as chosen. This member must hold their entries. */
     void choose(long slot) {
         while (chosen < slot) {
             Entry entry = ring.get(chosen + 1);
@@ -121,7 +121,10 @@ final class Ledger {
         }
     }
 
-    /** Forgets chosen entries up to {@code slot}, in memory too: followers that lack them are better off with a snapshot. */
+    /**
+     * Compacts chosen entries up to {@code slot}, also in memory, because a snapshot is better for followers that lack
+     * them.
+     */
     void cut(long slot) {
         out.write(new Effects.Write.CutHead(slot));
         while (ring.first() <= Math.min(slot, chosen)) {
@@ -130,7 +133,7 @@ final class Ledger {
         }
     }
 
-    /** The state up to {@code slot}, which is not known chosen here, came by a snapshot. */
+    /** Advances to a snapshot that ends at {@code slot}, which is beyond the chosen watermark. */
     void install(long slot, Configuration now, Effects.Write cut) {
         for (long open = chosen + 1; open <= Math.min(slot, ring.last()); open++) {
             if (ring.get(open).kind() == Entry.Kind.CONFIGURATION)
@@ -151,7 +154,7 @@ final class Ledger {
                         : CoverageMarker.SNAPSHOT_INSTALLED);
     }
 
-    /** Consecutive entries from {@code from} to {@code to} at most, as many as go into one message; at least one. */
+    /** Returns as many consecutive entries from {@code from} to {@code to} as fit in one message, but at least one. */
     List<Entry> page(long from, long to) {
         List<Entry> entries = new ArrayList<>();
         int bytes = 0;
@@ -164,7 +167,7 @@ final class Ledger {
         return Collections.unmodifiableList(entries);
     }
 
-    /** The proposals of open entries, which are forgotten. */
+    /** Removes and returns the proposal ids of the open entries. */
     List<Long> takeOpenProposals() {
         List<Long> proposals = new ArrayList<>();
         for (long slot = chosen + 1; slot <= ring.last(); slot++) {
@@ -174,15 +177,15 @@ final class Ledger {
         return proposals;
     }
 
-    /** Has the chosen mark written durably in this step, because somebody will rely on it. */
+    /** Forces a durable write of the chosen watermark in this step, because another member will depend on it. */
     void assureChosen() {
         chosenUnwritten = true;
         changeUnwritten = true;
     }
 
     /**
-     * Writes down how far slots are chosen, when that is news and either due or free of cost. A change of members is
-     * always due: what this member acknowledges from then on says that it durably knows of it.
+     * Writes the chosen watermark if it has changed, and the write is due or can join other writes. After a membership
+     * change it is always due, because later acknowledgements imply that this member durably knows of the change.
      */
     void writeChosen(boolean due) {
         if (!chosenUnwritten || !(due || changeUnwritten || out.hasWrites())) return;

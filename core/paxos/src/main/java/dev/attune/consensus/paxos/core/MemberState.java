@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** What all roles of one member share. */
+/** The state that all roles of one member share. */
 final class MemberState {
     final CoreOptions options;
     final MemberId self;
@@ -22,26 +22,29 @@ final class MemberState {
 
     PaxosRole role = PaxosRole.FOLLOWER;
     Optional<MemberId> leader = Optional.empty();
-    /** When a leader was last heard of, in the time of ticks. */
+    /** The tick time of the last message from a leader. */
     long leaderHeard;
-    /** When the present attempt or patience ends. */
+    /** The tick time at which the election timeout or the current election attempt expires. */
     long deadline;
 
-    /** Nothing below it is obeyed any more. */
+    /** The highest promised ballot. Lower ones are rejected. */
     Ballot promised;
-    /** Whether that follows from entries only, which are no longer looked at once they are chosen. */
+    /**
+     * Whether the promise was derived from log entries only. It must then be written, because recovery ignores entries
+     * once they are chosen.
+     */
     final boolean promiseUnwritten;
     /** The ballot {@link #held} is about. */
     Ballot current = Ballot.ZERO;
     /** Each slot up to it is held with a value that is chosen or was accepted in {@link #current}. */
     long held;
 
-    /** The highest round heard of. */
+    /** The highest round seen so far. */
     long seenRound;
 
-    /** Up to there this member has a durable snapshot, as far as it knows since it started. */
+    /** The slot up to which this member has a durable snapshot, as far as it has learned since it started. */
     long settled;
-    /** Up to there every voter that keeps state has one, as the leader last said; 0 without witnesses. */
+    /** The slot up to which every voter with state has a snapshot, according to the leader; 0 without witnesses. */
     long trim;
 
     boolean damaged;
@@ -79,7 +82,7 @@ final class MemberState {
         return others;
     }
 
-    /** A time between {@code millis} and twice that. */
+    /** Returns a random duration between {@code millis} and twice that. */
     long spread(long millis) {
         return millis + jitter.nextLong(millis);
     }
@@ -88,14 +91,14 @@ final class MemberState {
         seenRound = Math.max(seenRound, ballot.round());
     }
 
-    /** Promises to obey nothing below {@code ballot}. */
+    /** Promises to reject all ballots below {@code ballot}. */
     void promise(Ballot ballot) {
         promised = ballot;
         saw(ballot);
         out.write(new Effects.Write.SetPromised(ballot));
     }
 
-    /** Moves on to counting what is held in {@code ballot}. */
+    /** Switches to {@code ballot}, and recomputes {@link #held} for it. */
     void count(Ballot ballot) {
         if (!current.equals(ballot)) {
             current = ballot;
@@ -104,7 +107,7 @@ final class MemberState {
         countOn();
     }
 
-    /** After something was learnt: what is chosen is held, and perhaps entries behind it that are there already. */
+    /** Advances {@link #held} over the chosen slots, and over following entries of the current ballot. */
     void countOn() {
         held = Math.max(held, ledger.chosen());
         while (!current.equals(Ballot.ZERO) && ledger.ballotAt(held + 1).equals(current)) held++;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Gathers the effects of the step under way. */
+/** Collects the effects of the current step. */
 final class Outbox {
     private long step;
     private List<Effects.Write> writes = new ArrayList<>();

@@ -49,7 +49,9 @@ public final class PaxosCore {
     private boolean started;
     private Fact.RoleChanged reportedRole;
 
-    /** @param jitter spreads elections; nothing else is left to chance */
+    /**
+     * @param jitter randomizes election timeouts; the core's only source of randomness
+     */
     public PaxosCore(CoreOptions options, Recovered recovered, RandomGenerator jitter) {
         state = new MemberState(options, recovered, jitter);
         acceptor = new Acceptor(state, this::stepDown);
@@ -59,7 +61,7 @@ public final class PaxosCore {
         reportedRole = new Fact.RoleChanged(state.role, state.promised, state.leader);
     }
 
-    /** Takes one input and says what is to be done. The first one must be a tick, which starts the timers. */
+    /** Processes one input and returns its effects. The first input must be a tick, which starts the timers. */
     public Effects step(Input input) {
         state.out.begin();
         long chosenBefore = state.ledger.chosen();
@@ -79,11 +81,11 @@ public final class PaxosCore {
         return state.out.end();
     }
 
-    /** What follows from the input for whoever prepares, leads or repairs. */
+    /** Advances the election, the leadership and the repair after an input. */
     private void settle(long chosenBefore) {
         if (state.ledger.chosen() > chosenBefore) election.onLearnt();
         if (election.collecting() && !state.eligible()) stepDown();
-        // Each turn ends a phase 1, which only a change of members makes necessary again.
+        // Each iteration completes a phase 1. Only a membership change requires another.
         while (election.won()) lead();
         if (leadership != null) advance(leadership);
         while (election.won()) lead();
@@ -145,7 +147,7 @@ public final class PaxosCore {
     private void start() {
         started = true;
         if (state.promiseUnwritten) state.promise(state.promised);
-        // A leader may be there: a member that starts must not help to depose it before it had a chance to be heard.
+        // A leader may exist. A starting member must not help to depose it before its heartbeat can arrive.
         state.leaderHeard = state.now;
         state.deadline = state.now + state.spread(state.options.electionMillis());
         boolean alone = state.configuration().quorums().phase1(List.of(state.self));
@@ -160,8 +162,8 @@ public final class PaxosCore {
     }
 
     /**
-     * A member that must not stand for election and misses a leader. Perhaps it was removed, died before the members
-     * that are left had heard of it, and is the only one that can tell them that they are to go on.
+     * Handles the election timeout of a member that may not be a candidate. It may have been removed, and have crashed
+     * before the remaining members learned of that. It is then the only one that can notify them.
      */
     private void waitForOthers() {
         state.deadline = state.now + state.spread(state.options.electionMillis());
@@ -197,7 +199,7 @@ public final class PaxosCore {
         if (leadership != null && state.role == PaxosRole.LEADER) leadership.fillTo(fetch.from());
     }
 
-    /** Whether the sender may speak in the ballot it names. */
+    /** Returns whether the sender owns the ballot that its message proposes in. */
     private static boolean owned(MemberId from, Message message) {
         Ballot named = null;
         if (message instanceof Message.Accept accept) named = accept.ballot();
@@ -280,7 +282,7 @@ public final class PaxosCore {
     private void snapshotTaken(Input.SnapshotTaken taken) {
         state.settled = Math.max(state.settled, taken.slot());
         long through = Math.min(taken.cutThrough(), Math.min(taken.slot(), state.ledger.chosen()));
-        // A witness could not be brought on by a snapshot, and would have to forget what another voter may lack.
+        // A witness cannot catch up from a snapshot, and would have to discard entries that another voter may lack.
         if (!state.configuration().witnesses().isEmpty()) through = Math.min(through, state.trim);
         if (through > 0) state.ledger.cut(through);
     }
@@ -301,7 +303,7 @@ public final class PaxosCore {
         repair.skippedTo(slot);
     }
 
-    /** The configuration in force for the next slot. */
+    /** Returns the configuration that is active for the next slot. */
     public Configuration configuration() {
         return state.configuration();
     }
@@ -310,7 +312,7 @@ public final class PaxosCore {
         return state.role;
     }
 
-    /** Whoever this member follows, or itself. */
+    /** Returns the known leader, which may be this member. */
     public Optional<MemberId> leader() {
         return state.leader;
     }
@@ -320,7 +322,7 @@ public final class PaxosCore {
         return state.promised;
     }
 
-    /** All slots up to it are chosen. */
+    /** Returns the slot up to which all slots are chosen. */
     public long chosen() {
         return state.ledger.chosen();
     }
@@ -335,7 +337,7 @@ public final class PaxosCore {
         return state.damaged;
     }
 
-    /** Whether {@link Input.Proposed} would be taken at this moment. */
+    /** Whether {@link Input.Proposed} would be accepted at this moment. */
     public boolean leads() {
         return state.role == PaxosRole.LEADER;
     }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads on the leader. A round asks a set of members that meets every phase-1 quorum whether they still obey this
- * ballot; then nobody else can have chosen anything before the round began (G2, and without a clock: G3). All reads
- * that come while a round is under way share the next one, never the present one.
+ * Linearizable reads on the leader. In a round, a set of members that intersects every phase 1 quorum confirms that it
+ * has promised no higher ballot. No other leader can then have chosen a value before the round began (G2), and no clock
+ * is needed (G3). Reads that arrive during a round share the next one, never the current one.
  */
 final class ReadRounds {
     private final MemberState state;
@@ -21,7 +21,9 @@ final class ReadRounds {
     private long seq;
     private long slot;
 
-    /** @param asker the member whose reader waits; empty for one of this member */
+    /**
+     * @param asker the follower that requested the read; empty for a local read
+     */
     private record Read(long id, Optional<MemberId> asker) {}
 
     ReadRounds(MemberState state, Replication replication) {
@@ -45,7 +47,7 @@ final class ReadRounds {
         check();
     }
 
-    /** Members that were removed may never confirm: what runs is asked again under the configuration in force. */
+    /** Restarts the round under the active configuration, because removed members may never confirm. */
     private void beginAnew() {
         List<Read> all = new ArrayList<>(running);
         all.addAll(waiting);
@@ -78,7 +80,7 @@ final class ReadRounds {
         }
     }
 
-    /** This member does not lead any more. */
+    /** Refuses all pending reads when this member steps down. */
     void refuseAll() {
         if (!running.isEmpty() || !waiting.isEmpty()) state.out.reached(CoverageMarker.READ_DROPPED);
         for (Read read : running) answer(read, -1);

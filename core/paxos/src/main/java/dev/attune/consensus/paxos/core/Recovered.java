@@ -6,17 +6,17 @@ import dev.attune.consensus.paxos.quorum.Configuration;
 import java.util.List;
 
 /**
- * What a member finds on its disk when it starts.
+ * The durable state that a member reads at startup.
  *
  * @param promised the last {@link Effects.Write.SetPromised}; entries of higher ballots count as promises too
- * @param chosen the highest slot known chosen: the last {@link Effects.Write.SetChosen}, as far as entries up to there
- *     are in the log, or what a durable snapshot covers when that is more. Never what the state machine has applied:
- *     its state may be durable before the entries are, and the core would then answer for slots that this member's
- *     disk does not hold. The host applies up to there on its own
- * @param configuration the one in force behind {@code chosen}, see {@link ConfigurationChain}
- * @param tail the entries behind {@code chosen}, without gaps
- * @param damaged part of what was written is lost, or all of it although the member took part before: it follows, but
- *     does not vote until every other voter has reported what it may have helped to decide (G7)
+ * @param chosen the highest slot known to be chosen: the last {@link Effects.Write.SetChosen}, as far as the log has
+ *     the entries, or the end of a durable snapshot if that is higher. Never use the state machine's applied index: its
+ *     state may become durable before the entries do, and the core would then vouch for slots that are not on this
+ *     member's disk. The host applies the entries up to this slot itself
+ * @param configuration the configuration that is active after {@code chosen}; see {@link ConfigurationChain}
+ * @param tail the entries after {@code chosen}, without gaps
+ * @param damaged whether the member has lost some or all of the data that it wrote. It then follows, but does not vote
+ *     until every other voter has reported what it may have helped to decide (G7)
  * @param nonce differs at each start; identifies responses to requests from before a restart
  */
 public record Recovered(

@@ -7,18 +7,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The way back of a voter whose memory is damaged (G7). It cannot know what it promised or accepted, so it does not
- * vote until every other voter has reported what it knows, and it has learnt all that it may have helped to choose.
+ * Recovers a voter that has lost durable state (G7). It cannot know what it promised or accepted. So it does not vote
+ * until every other voter has reported its state, and it has learned every value that it may have helped to choose.
  *
- * <p>Why that is enough. A ballot it promised is promised by the ballot's owner too, who wrote it down before it asked
- * for promises. A value it helped to choose is held by another member of that quorum, or was given up with the
- * leader's memory before anybody could act on it. A change of members that it does not know was chosen by a quorum
- * of the members before, one of which answers with a slot behind it; so it learns of the change and must ask the new
- * ones too. A member that is a quorum on its own can never be repaired like this.
+ * <p>This is enough for three reasons. A ballot that it promised was also promised by the ballot's owner, which stored
+ * the promise before it asked for others. A value that it helped to choose is held by another member of that quorum, or
+ * was lost with the leader's memory before anybody could act on it. A membership change that it does not know of was
+ * chosen by a quorum of the previous members, one of which responds with a later slot; so it learns of the change, and
+ * must ask the new members too. A member that is a quorum on its own can never be repaired in this way.
  *
- * <p>A witness that went on behind a snapshot holds nothing before it any more, though it helped to choose it. It votes
- * again only when every voter that keeps state durably knows all of that to be chosen: else one of them and this witness
- * could be a quorum of which nobody has it.
+ * <p>A witness that skipped a snapshot no longer holds the entries before it, although it helped to choose them. It
+ * votes again only when every voter with state durably knows that they are all chosen. Otherwise one of those voters
+ * and this witness could form a quorum in which no member has the entries.
  */
 final class Repair {
     private final MemberState state;
@@ -26,7 +26,7 @@ final class Repair {
     private final SortedMap<MemberId, Message.RepairAnswer> answers = new TreeMap<>();
     private long lastAsked = Long.MIN_VALUE;
     private long lastChosen;
-    // A witness holds nothing up to there.
+    // The slot up to which a witness holds no entries.
     private long skipped;
 
     Repair(MemberState state, long nonce) {
@@ -35,7 +35,7 @@ final class Repair {
         if (state.configuration().isWitness(state.self)) skipped = state.ledger.chosen();
     }
 
-    /** A witness went on behind a snapshot. */
+    /** Records that a witness skipped a snapshot. */
     void skippedTo(long slot) {
         skipped = slot;
     }
@@ -50,8 +50,8 @@ final class Repair {
     }
 
     /**
-     * Some voter holds entries behind all that is chosen, perhaps of a ballot long given up. Only once the slots are
-     * chosen it is sure what became of them, and where nobody writes the leader has to be asked for that.
+     * Asks the leader to fill the log if a voter holds entries beyond the chosen watermark, perhaps from an abandoned
+     * ballot. Their outcome is certain only once those slots are chosen, which does not happen on an idle log.
      */
     private void askForMore() {
         long chosen = state.ledger.chosen();
@@ -75,7 +75,7 @@ final class Repair {
         if (state.damaged && answer.nonce() == nonce) answers.putIfAbsent(from, answer);
     }
 
-    /** To be called after anything was heard or learnt. */
+    /** Completes the repair if its conditions are met. Call it after each response or newly chosen entry. */
     void check() {
         if (!state.damaged
                 || state.configuration().voters().isEmpty()
@@ -86,7 +86,7 @@ final class Repair {
             Message.RepairAnswer answer = answers.get(voter);
             if (answer == null || answer.last() > state.ledger.chosen()) return;
             if (answer.chosen() < skipped && !state.configuration().isWitness(voter)) {
-                // It is asked again.
+                // Discard the response, so that the next tick asks this voter again.
                 answers.remove(voter);
                 return;
             }

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's view of its followers: what each was sent and holds. Entries are pipelined; a follower that misses one
- * says so, and sending begins again there.
+ * A leader's replication state: what each follower was sent and what it holds. Entries are pipelined. A follower
+ * reports a gap, and the leader resends from there.
  */
 final class Replication {
     private final MemberState state;
@@ -34,10 +34,10 @@ final class Replication {
         private long settled;
         private long heard;
         private long contact;
-        // Complaints about messages before this one were answered already.
+        // Missing reports for messages before this sequence number were already handled.
         private long rewoundAt;
         private long announcedChosen;
-        // It lacks entries that are not in memory; nothing is sent until it says it has them.
+        // Whether it lacks entries that are not in memory. It is sent no entries until it reports that it has those.
         private boolean lagging;
         private long lacks;
         private long lacksSince;
@@ -69,7 +69,9 @@ final class Replication {
 
     private record Sent(long last, int slots, long bytes) {}
 
-    /** @param next where sending begins: behind what was chosen before */
+    /**
+     * @param next the first slot to send, which follows the previously chosen ones
+     */
     Replication(MemberState state, Ballot ballot, long next) {
         this.state = state;
         this.ballot = ballot;
@@ -77,7 +79,7 @@ final class Replication {
             if (!member.equals(state.self)) followers.put(member, new Follower(member, next, state.now));
     }
 
-    /** Follows a change of members; a removed member is sent what is chosen, so that it learns of its removal. */
+    /** Applies a membership change; a removed member is sent what is chosen, so that it learns of its removal. */
     void reconfigure() {
         Configuration configuration = state.configuration();
         for (MemberId member : configuration.members())
@@ -98,7 +100,10 @@ final class Replication {
         ownDurable = Math.max(ownDurable, held);
     }
 
-    /** Sends what is new and fits into the windows; the chosen mark alone when all is quiet and it is news. */
+    /**
+     * Sends the new entries that fit in each follower's window. When the log is idle, sends a changed chosen watermark
+     * on its own.
+     */
     void send() {
         for (Follower follower : followers.values()) send(follower);
     }
@@ -127,7 +132,7 @@ final class Replication {
         if (!sent && quiet && follower.announcedChosen < state.ledger.chosen()) sendEmpty(follower, false);
     }
 
-    /** A heartbeat to all, to be answered at once. */
+    /** Sends a heartbeat to all followers, and requests an immediate confirmation. */
     void confirm() {
         for (Follower follower : followers.values()) sendEmpty(follower, true);
     }
@@ -215,7 +220,7 @@ final class Replication {
         return members;
     }
 
-    /** Up to where {@code member} is known to hold everything durably. */
+    /** Returns the slot up to which {@code member} is known to hold all entries durably. */
     long match(MemberId member) {
         if (member.equals(state.self)) return ownDurable;
         Follower follower = followers.get(member);
@@ -223,8 +228,8 @@ final class Replication {
     }
 
     /**
-     * Up to where no voter has anything to learn, not even which of the entries it holds are chosen; 0 without
-     * witnesses, which alone need to know.
+     * Returns the slot up to which no voter has anything left to learn, not even which of its entries are chosen. Only
+     * witnesses need this, so it is 0 without them.
      */
     private long trim() {
         Configuration configuration = state.configuration();
@@ -242,7 +247,7 @@ final class Replication {
         return follower == null ? 0 : follower.settled;
     }
 
-    /** Whether enough followers were heard of since {@code time} to choose anything. */
+    /** Returns whether this member and the followers that responded since {@code time} form a phase 2 quorum. */
     boolean hearsQuorumSince(long time) {
         SortedSet<MemberId> members = new TreeSet<>();
         members.add(state.self);
@@ -250,7 +255,7 @@ final class Replication {
         return state.configuration().quorums().phase2(members);
     }
 
-    /** This member and all that confirmed the message {@code seq} or a later one. */
+    /** Returns this member and the followers that confirmed sequence number {@code since} or a later one. */
     Collection<MemberId> confirmed(long since) {
         SortedSet<MemberId> members = new TreeSet<>();
         members.add(state.self);
@@ -258,7 +263,7 @@ final class Replication {
         return members;
     }
 
-    /** The voter that keeps state and holds most, to hand over to. */
+    /** Returns the most up-to-date other voter that stores state; null if there is none. */
     @Nullable MemberId successor() {
         MemberId best = null;
         Configuration configuration = state.configuration();

@@ -29,7 +29,7 @@ final class SlotRing {
         return Objects.requireNonNull(entries[at(slot)]);
     }
 
-    /** Puts an entry in the place of one, or behind the last. */
+    /** Replaces an entry, or appends one after the last. */
     void put(Entry entry, long proposal) {
         long slot = entry.slot();
         if (slot < first || slot > last + 1)
@@ -40,7 +40,7 @@ final class SlotRing {
         proposals[at(slot)] = proposal;
     }
 
-    /** The proposal the slot's entry was made for, and 0 from then on. */
+    /** Returns the slot's proposal id, and resets it to 0. */
     long takeProposal(long slot) {
         long proposal = proposals[at(slot)];
         proposals[at(slot)] = 0;
@@ -52,7 +52,7 @@ final class SlotRing {
         first++;
     }
 
-    /** Forgets all; the next entry goes to {@code next}. */
+    /** Removes all entries. The next entry goes to slot {@code next}. */
     void clear(long next) {
         java.util.Arrays.fill(entries, null);
         first = next;

@@ -1,8 +1,8 @@
 package dev.attune.consensus.paxos.message;
 
 /**
- * Who proposes: a number that rises with each election, and the member that took it. Ballots of one round but different
- * owners are never both obeyed by one acceptor, so that at most one member leads in a round.
+ * A round, which increases with each election, and the member that proposes in it. An acceptor never accepts ballots of
+ * the same round from two owners, so a round has at most one leader.
  *
  * @param round 0 for the ballot before all others
  * @param owner the member's id; empty in round 0
@@ -18,7 +18,7 @@ public record Ballot(long round, String owner) implements Comparable<Ballot> {
                     "owner: \"" + owner + "\" (expected: 1 to 63 characters, none in round 0)");
     }
 
-    /** Whether an acceptor that promised {@code promised} may still obey this ballot. */
+    /** Returns whether an acceptor that promised {@code promised} may still accept this ballot. */
     public boolean obeyedAfter(Ballot promised) {
         return round > promised.round || equals(promised);
     }

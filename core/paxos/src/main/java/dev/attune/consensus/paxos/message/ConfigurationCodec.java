@@ -20,7 +20,7 @@ public final class ConfigurationCodec {
 
     private ConfigurationCodec() {}
 
-    /** The bytes that {@link #decode} takes; equal for equal configurations. */
+    /** Encodes a configuration for {@link #decode}. Equal configurations give equal bytes. */
     public static byte[] encode(Configuration configuration) {
         Encoder out = new Encoder().varint(configuration.number());
         QuorumSystem quorums = configuration.quorums();
@@ -43,7 +43,7 @@ public final class ConfigurationCodec {
         for (MemberId member : members) out.text(member.value());
     }
 
-    /** Refuses anything {@link #encode} would not have written, in particular quorums that might not meet. */
+    /** Refuses anything {@link #encode} would not have written, in particular quorums that might not intersect. */
     public static Configuration decode(byte[] bytes) {
         Decoder in = new Decoder(bytes);
         try {

@@ -5,14 +5,14 @@ package dev.attune.consensus.paxos.message;
  *
  * @param slot from 1
  * @param ballot in which it was accepted
- * @param value opaque; never written to after it was handed in
+ * @param value opaque; must not be modified afterwards
  */
 public record Entry(long slot, Ballot ballot, Kind kind, byte[] value) {
-    /** What a value is for. The order is stable on disk and wire. */
+    /** The kind of a value. The ordinals are stable on disk and on the wire. */
     public enum Kind {
-        /** For nobody: lets a leader find out what is chosen, or be sure of it. */
+        /** A no-op, with which a leader establishes what is chosen. */
         NOOP,
-        /** The state machine's. */
+        /** A command for the state machine. */
         COMMAND,
         /** A {@link dev.attune.consensus.paxos.quorum.Configuration}, as {@link ConfigurationCodec} writes it. */
         CONFIGURATION
@@ -22,17 +22,16 @@ public record Entry(long slot, Ballot ballot, Kind kind, byte[] value) {
         if (slot < 1) throw new IllegalArgumentException("slot: " + slot + " (expected: >= 1)");
     }
 
-    /** A value for nobody. */
     public static Entry noop(long slot, Ballot ballot) {
         return new Entry(slot, ballot, Kind.NOOP, new byte[0]);
     }
 
-    /** The same value accepted in another ballot. */
+    /** Returns an entry with this slot and value in another ballot. */
     public Entry in(Ballot newBallot) {
         return ballot.equals(newBallot) ? this : new Entry(slot, newBallot, kind, value);
     }
 
-    /** What it counts for where bytes are bounded. */
+    /** Returns the size that counts against byte limits. */
     public int bytes() {
         return value.length + 32;
     }

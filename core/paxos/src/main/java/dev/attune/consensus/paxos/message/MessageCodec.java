@@ -21,7 +21,7 @@ public final class MessageCodec {
 
     private MessageCodec() {}
 
-    /** The bytes that {@link #decode} takes. */
+    /** Encodes a message for {@link #decode}. */
     public static byte[] encode(Message message) {
         Encoder out = new Encoder(sizeHint(message));
         if (message instanceof Message.Accept accept) accept(out, accept);

@@ -8,16 +8,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Who takes part from some slot on, and how they decide. A configuration is itself a value in the log: one chosen at
- * slot s is in force from s+1 on, and only if its number follows that of the one before.
+ * The members of a group and their quorum system. A configuration is itself a value in the log. One that is chosen at
+ * slot s is active from s+1 on, and only if its number follows that of the previous one.
  *
- * @param number rises by one with each change; 0 for what members start with
- * @param witnesses members that keep no state: with a vote they promise and accept, but neither apply nor lead
- * @param learners members without a vote that follow
+ * @param number increases by one with each change; 0 for the initial configuration
+ * @param witnesses members that store no state; as voters they promise and accept, but they neither apply nor lead
+ * @param learners members that replicate without voting
  */
 public record Configuration(
         long number, QuorumSystem quorums, SortedSet<MemberId> witnesses, SortedSet<MemberId> learners) {
-    /** Most learners. */
+    /** The maximum number of learners. */
     public static final int LEARNERS_MAX = 255;
 
     public Configuration {
@@ -39,7 +39,7 @@ public record Configuration(
                     "witnesses: " + witnesses + " (expected: at least one voter keeps state)");
     }
 
-    /** What a group starts with: no witnesses, no learners. */
+    /** Returns an initial configuration without witnesses or learners. */
     public static Configuration initial(QuorumSystem quorums) {
         return new Configuration(0, quorums, new TreeSet<>(), new TreeSet<>());
     }
@@ -50,7 +50,7 @@ public record Configuration(
                 0, new QuorumSystem.Majority(membership.voters()), new TreeSet<>(), membership.learners());
     }
 
-    /** Nobody: what a member knows that waits to be added. */
+    /** Returns the empty configuration of a member that waits to be added. */
     public static Configuration none() {
         return initial(Membership.none());
     }
@@ -78,17 +78,17 @@ public record Configuration(
         return isVoter(member) || learners.contains(member);
     }
 
-    /** As the seam shows it. */
+    /** Returns the members in the form that the consensus interfaces use. */
     public Membership membership() {
         return new Membership(quorums.voters(), learners, witnesses);
     }
 
-    /** The same with some of the members as witnesses; for what a group starts with. */
+    /** Returns a copy in which these members are the witnesses. Use it only for an initial configuration. */
     public Configuration withWitnesses(Collection<MemberId> some) {
         return new Configuration(number, quorums, new TreeSet<>(some), learners);
     }
 
-    /** A learner that keeps no state joins. */
+    /** Returns the next configuration, with a new learner that stores no state. */
     public Configuration withWitness(MemberId member) {
         SortedSet<MemberId> following = new TreeSet<>(learners);
         following.add(member);
@@ -103,7 +103,7 @@ public record Configuration(
         return new Configuration(number + 1, quorums, witnesses, more);
     }
 
-    /** A learner becomes a voter. */
+    /** Returns the next configuration, with a learner promoted to voter. */
     public Configuration withVoter(MemberId member) {
         SortedSet<MemberId> less = new TreeSet<>(learners);
         less.remove(member);

@@ -9,15 +9,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whose agreement is enough, for phase 1 (electing a leader) and phase 2 (choosing a value). Every phase-1 quorum has a
- * member in common with every phase-2 quorum; a system for which this might not hold cannot be made. That is all that
- * safety needs: two phase-1 quorums may be disjoint.
+ * Defines the quorums for phase 1 (electing a leader) and phase 2 (choosing a value). Every phase 1 quorum intersects
+ * every phase 2 quorum, and the constructors refuse any system for which that might not hold. Safety needs nothing
+ * more: two phase 1 quorums may be disjoint.
  */
 public sealed interface QuorumSystem {
-    /** Most voters of one system. */
+    /** The maximum number of voters. */
     int VOTERS_MAX = 63;
 
-    /** Whose votes count. */
     SortedSet<MemberId> voters();
 
     /** Whether promises of {@code members} suffice to lead; members without a vote do not count. */
@@ -33,8 +32,8 @@ public sealed interface QuorumSystem {
     QuorumSystem without(MemberId member);
 
     /**
-     * Whether {@code members} meet every phase-1 quorum, so that nobody can have been elected behind their backs: what
-     * a read needs.
+     * Returns whether {@code members} intersect every phase 1 quorum, so that no leader can have been elected without
+     * one of them. A linearizable read needs this.
      */
     default boolean meetsEveryPhase1(Collection<MemberId> members) {
         SortedSet<MemberId> rest = new TreeSet<>(voters());
@@ -154,11 +153,11 @@ public sealed interface QuorumSystem {
     }
 
     /**
-     * Fixed numbers of voters for each phase: a small phase 2 makes writes cheap, the large phase 1 that it asks for
-     * makes elections dear.
+     * Fixed quorum sizes for each phase. A small phase 2 quorum makes writes cheap, but needs a large phase 1 quorum,
+     * which makes elections expensive.
      *
-     * @param electing how many promises make a leader, 1..n
-     * @param choosing how many acceptances choose a value, 1..n; together more than n
+     * @param electing the number of promises that elect a leader, 1..n
+     * @param choosing the number of acceptances that choose a value, 1..n; the sum of both must exceed n
      */
     record Flexible(SortedSet<MemberId> voters, int electing, int choosing) implements QuorumSystem {
         public Flexible {
@@ -183,14 +182,17 @@ public sealed interface QuorumSystem {
             return count(voters, members) >= choosing;
         }
 
-        /** Keeps the number that chooses and elects with as many as that needs. */
+        /** Retains the size of the phase 2 quorum, and adjusts the phase 1 quorum to intersect it. */
         @Override
         public QuorumSystem with(MemberId member) {
             SortedSet<MemberId> more = plus(voters, member);
             return new Flexible(more, more.size() + 1 - choosing, choosing);
         }
 
-        /** Keeps the number that chooses, as long as there are so many, and elects with as many as that needs. */
+        /**
+         * Retains the size of the phase 2 quorum if enough voters remain, and adjusts the phase 1 quorum to intersect
+         * it.
+         */
         @Override
         public QuorumSystem without(MemberId member) {
             SortedSet<MemberId> less = minus(voters, member);

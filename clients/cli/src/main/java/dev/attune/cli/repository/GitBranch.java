@@ -66,9 +66,11 @@ public final class GitBranch implements AutoCloseable {
         private static final int LENGTH_MAX = 500;
 
         static Commit of(RevCommit commit) {
+            PersonIdent author = commit.getAuthorIdent();
+            String address = author.getEmailAddress();
             return new Commit(
                     commit.getName(),
-                    commit.getAuthorIdent().getName(),
+                    author.getName() + (address.isEmpty() ? "" : " <" + address + ">"),
                     FreeText.redact(commit.getFullMessage().strip()));
         }
 
@@ -76,7 +78,7 @@ public final class GitBranch implements AutoCloseable {
             return truncate(message.lines().findFirst().orElse(""));
         }
 
-        /** Returns the message of a release that this commit causes. */
+        /** Returns the message of a release that this commit causes. The server finds the author in it. */
         public String describe() {
             return subject() + "\n\n" + truncate(author) + ", commit " + id;
         }

@@ -1,12 +1,15 @@
 package dev.attune.config.change;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
+import dev.attune.model.CallerNames;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A set of edits over several files of one environment.
@@ -21,6 +24,7 @@ import java.util.List;
  * @param dueMillis when it is to be released, in milliseconds since 1970; 0 when nothing is planned
  * @param note why it was rejected, or what kept a planned release from happening; empty otherwise
  * @param results what was released, in the order of the edits; empty before
+ * @param coauthors who wrote what a promotion copies; empty for other changes
  */
 public record Change(
         String id,
@@ -32,7 +36,8 @@ public record Change(
         List<String> approvers,
         long dueMillis,
         String note,
-        List<Result> results) {
+        List<Result> results,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> coauthors) {
     /** Most files of one change. */
     public static final int FILES_MAX = 10_000;
 
@@ -55,6 +60,33 @@ public record Change(
         edits = List.copyOf(edits);
         approvers = List.copyOf(approvers);
         results = List.copyOf(results);
+        coauthors = coauthors == null ? List.of() : List.copyOf(coauthors);
+    }
+
+    /** Creates a change without coauthors. */
+    public Change(
+            String id,
+            ChangeState state,
+            String author,
+            String message,
+            long createdMillis,
+            List<ChangeEdit> edits,
+            List<String> approvers,
+            long dueMillis,
+            String note,
+            List<Result> results) {
+        this(id, state, author, message, createdMillis, edits, approvers, dueMillis, note, results, List.of());
+    }
+
+    public Change withCoauthors(List<String> names) {
+        return new Change(id, state, author, message, createdMillis, edits, approvers, dueMillis, note, results, names);
+    }
+
+    /** Returns whether a name is that of the author, of a coauthor, or of the author of a commit in the message. */
+    public boolean isWrittenBy(String who) {
+        return Stream.of(List.of(author), coauthors, CommitAuthors.find(message))
+                .flatMap(List::stream)
+                .anyMatch(each -> CallerNames.isSame(each, who));
     }
 
     /** Where it lies. */
@@ -92,7 +124,7 @@ public record Change(
     }
 
     Change in(ChangeState next, List<String> approved, long due, String why) {
-        return new Change(id, next, author, message, createdMillis, edits, approved, due, why, results);
+        return new Change(id, next, author, message, createdMillis, edits, approved, due, why, results, coauthors);
     }
 
     /** Returns whether it sets or releases a canary rule. */

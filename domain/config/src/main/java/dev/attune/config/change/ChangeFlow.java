@@ -126,7 +126,8 @@ public final class ChangeFlow {
                 change.approvers(),
                 0,
                 "",
-                results);
+                results,
+                change.coauthors());
     }
 
     /** Returns when it may be rolled back. */

@@ -74,7 +74,12 @@ final class YamlDocument {
             return compose(text, options, limits);
         } catch (MarkedYAMLException e) {
             TextPosition place = e.getProblemMark() == null ? new TextPosition(0, 0) : place(e.getProblemMark());
-            throw place.invalid(firstLine(e.getProblem() == null ? e.getMessage() : e.getProblem()));
+            String problem = firstLine(e.getProblem() == null ? e.getMessage() : e.getProblem());
+            // The name of the alias may be a password.
+            throw place.invalid(
+                    problem.startsWith("found undefined alias")
+                            ? "* starts an undefined alias (expected: the value in quotes, or an earlier anchor of that name)"
+                            : problem);
         } catch (YAMLException e) {
             throw new TextPosition(0, 0).invalid(firstLine(e.getMessage()));
         }

@@ -1,10 +1,13 @@
 package dev.attune.config.format;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.ScalarEvent;
@@ -15,7 +18,10 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Finds the tags that Spring Boot's loader refuses. Attune's reader drops them, so {@code password: !Winter} would be an empty value. */
+/**
+ * Finds the tags that Spring Boot's loader refuses. Attune's reader drops them, so {@code password: !Winter} would be an empty value.
+ * So would {@code password: &Winter}, so it also finds an anchor that has neither a value nor an alias.
+ */
 public final class YamlTags {
     private static final Resolver RESOLVER = new Resolver();
     private static final String NON_SPECIFIC = "!";
@@ -23,30 +29,48 @@ public final class YamlTags {
     private YamlTags() {}
 
     /** A tag that is unknown or does not fit its value. It is not repeated, because it may be a password. */
-    public record InvalidTag(TextPosition position, boolean hasValue) {
+    public record InvalidTag(TextPosition position, boolean hasValue, boolean isAnchor) {
         public InvalidDocumentException toFailure() {
+            if (isAnchor)
+                return position.invalid(
+                        "& starts a YAML anchor, so this value is empty (expected: the value in quotes)");
             return position.invalid("! starts a YAML tag, and this one is unknown or does not fit its value"
                     + " (expected: the value in quotes, or the format text for a file with custom tags)");
         }
     }
 
-    /** Returns the first invalid tag of a YAML content. */
+    /** Returns whether {@link #findInvalid} can find anything in a text. */
+    public static boolean mayHaveInvalid(String text) {
+        return text.contains("!") || text.contains("&");
+    }
+
+    /** Returns the first invalid tag of a YAML content, or else its first useless anchor. */
     public static Optional<InvalidTag> findInvalid(Document content) {
-        if (content.format() != Format.YAML
-                || content.keys() == null
-                || !content.text().contains("!")) return Optional.empty();
+        if (content.format() != Format.YAML || content.keys() == null || !mayHaveInvalid(content.text()))
+            return Optional.empty();
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         Parser parser = new ParserImpl(new StreamReader(content.text()), options);
+        Map<String, InvalidTag> emptyAnchors = new LinkedHashMap<>();
         while (!parser.checkEvent(Event.ID.StreamEnd)) {
             Event event = parser.getEvent();
+            if (event instanceof AliasEvent alias) emptyAnchors.remove(alias.getAnchor());
+            if (event instanceof ScalarEvent scalar
+                    && scalar.getAnchor() != null
+                    && scalar.isPlain()
+                    && scalar.getValue().isEmpty())
+                emptyAnchors.put(scalar.getAnchor(), new InvalidTag(locate(event), false, true));
             if (isValid(event)) continue;
-            Mark at = event.getStartMark();
             boolean empty =
                     event instanceof ScalarEvent scalar && scalar.getValue().isEmpty();
-            return Optional.of(new InvalidTag(new TextPosition(at.getLine() + 1, at.getColumn() + 1), !empty));
+            return Optional.of(new InvalidTag(locate(event), !empty, false));
         }
-        return Optional.empty();
+        return emptyAnchors.values().stream().findFirst();
+    }
+
+    private static TextPosition locate(Event event) {
+        Mark at = event.getStartMark();
+        return new TextPosition(at.getLine() + 1, at.getColumn() + 1);
     }
 
     private static boolean isValid(Event event) {

@@ -56,14 +56,15 @@ public record CompatibilityLevel(int number) {
                 2, "An unmarked value that replaces a secret is also encrypted when a whole file is written."),
         YAML_TAGS_REFUSED(
                 3,
-                "YAML with a tag that Spring Boot refuses, such as an unquoted value that starts with !, is refused."),
+                "YAML with a tag that Spring Boot refuses, or with an unquoted value such as !word or &word, is refused."),
         WEAK_PASSWORDS_REFUSED(3, "A new password needs 15 characters, and must not be easy to guess."),
         LDAP_GROUP_BASE_REQUIRED(3, "LDAP logins fail on a node without --ldap-group-base-dn."),
         SILENCE_REFUSES(3, "A checked write is refused if no connected instance of an application votes on it."),
         DRY_RUN_VOTE_REFUSES(3, "attune apply --dry-run fails if a running instance rejects the files."),
         WRITES_RESTART(3, "In an environment with --restart, set, put and rollback also restart instances."),
         OLD_ROLLBACKS_GATED(
-                3, "A rollback further than the previous release needs approvals, and is refused in a freeze."),
+                3,
+                "Approvals and freezes apply to a rollback past the previous release, or of somebody else's rollback or emergency release."),
         GOALS_STATE_DIRECTION(3, "A goal policy is refused unless it says which values of its key help."),
         STOPPED_POLICIES_RESTORE(
                 3, "A tuned key returns to its declared value when its policy stops, is switched off or is deleted."),
@@ -73,6 +74,9 @@ public record CompatibilityLevel(int number) {
         OVERLAYS_KEEP_SECRETS(3, "A key that is secret in the default file is encrypted when an overlay adds it."),
         EMERGENCIES_STAY(3, "apply and promote refuse to undo an emergency release."),
         PROMOTION_RELEASES_APPROVED(3, "A repeated promotion releases its change request once that is approved."),
+        AUTHORS_NEED_OTHERS(
+                3,
+                "The author of a commit or a promoted release cannot approve it, and no author can skip approved stages."),
         ;
 
         private final int since;

@@ -18,6 +18,7 @@ final class YamlTagsTest {
     @ValueSource(
             strings = {
                 "a: !Winter2026",
+                "a: &Winter2026",
                 "a: !Winter 2026",
                 "a: [!prod , dev]",
                 "!tag key: 1",
@@ -41,10 +42,19 @@ final class YamlTagsTest {
                 "a: !!float 1",
                 "a: !!set {x}",
                 "a: ! b",
+                "a: &none\nb: *none",
+                "a: &unused 1\nb: &blank ''\nc: x&y",
                 "a: |\n  !b"
             })
     void otherExclamationMarks_areValid(String text) {
         assertThat(YamlTags.findInvalid(read(text))).isEmpty();
+    }
+
+    @Test
+    void undefinedAlias_isNotRepeated() {
+        assertThatThrownBy(() -> read("password: *Winter2026"))
+                .hasMessageContaining("in quotes")
+                .hasMessageNotContaining("Winter");
     }
 
     @Test

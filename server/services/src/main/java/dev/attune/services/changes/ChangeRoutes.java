@@ -101,6 +101,7 @@ public final class ChangeRoutes implements Routes {
         table.add(Route.post(CHANGE + "/approve", Permission.PUBLISH, "approveChange", this::approve)
                 .query("message", "a comment, which is added before the approval")
                 .query("digest", "digest of the change as you reviewed it; an edited change is refused")
+                .headers(ApiHeader.WARNING)
                 .needs(Verb.APPROVE)
                 .returns(200, ChangeInfo.class)
                 .summary("Approves; the author's own approval does not count where others are asked for."));
@@ -286,11 +287,12 @@ public final class ChangeRoutes implements Routes {
     private Reply approve(Request request) {
         String comment = FileRequests.message(request);
         if (!comment.isBlank()) changes.comment(request.principal(), environment(request), id(request), comment);
-        return toReply(changes.approve(
+        Change approved = changes.approve(
                 request.principal(),
                 environment(request),
                 id(request),
-                request.query("digest").orElse("")));
+                request.query("digest").orElse(""));
+        return toReply(approved).warning(changes.checkApprover(request.principal(), approved));
     }
 
     private Reply schedule(Request request) {

@@ -12,6 +12,7 @@ import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.format.Document;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -115,7 +116,20 @@ public final class ChangeService {
             String message,
             List<Text> given,
             @Nullable StartRolloutRequest rollout) {
-        return createWithPlan(caller, environment, message, given, new ReleasePlan(rollout, 0, false, null, null));
+        return create(caller, environment, message, given, rollout, List.of());
+    }
+
+    /** Writes a draft of what others have written, who then may not approve it. */
+    public Change create(
+            Principal caller,
+            String environment,
+            String message,
+            List<Text> given,
+            @Nullable StartRolloutRequest rollout,
+            List<String> coauthors) {
+        List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
+        Change change = draft(freshId(), caller, message, clock.millis(), texts).withCoauthors(coauthors);
+        return storeDraft(caller, environment, change, texts, new ReleasePlan(rollout, 0, false, null, null));
     }
 
     /** Writes a draft that is to be released by the default strategy. */
@@ -126,17 +140,15 @@ public final class ChangeService {
     /** Creates a draft with the rollout and the release time that its author requests. */
     Change createWithPlan(Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
-        return storeDraft(caller, environment, freshId(), message, texts, plan);
+        return storeDraft(caller, environment, draft(freshId(), caller, message, clock.millis(), texts), texts, plan);
     }
 
-    private Change storeDraft(
-            Principal caller, String environment, String id, String message, List<Text> texts, ReleasePlan plan) {
-        Change change = draft(id, caller, message, clock.millis(), texts);
+    private Change storeDraft(Principal caller, String environment, Change change, List<Text> texts, ReleasePlan plan) {
         checked(environment, change, texts);
         Operation planWrite = checkPlan(caller, environment, change, plan);
         List<Operation> puts = puts(environment, change, texts);
         puts.add(planWrite);
-        puts.add(audit.record(caller.name(), "change.create", environment + "/" + change.id(), message));
+        puts.add(audit.record(caller.name(), "change.create", environment + "/" + change.id(), change.message()));
         Compare fresh = Compare.absent(Change.key(environment, change.id()));
         stored.runIf(List.of(fresh), puts);
         return change;
@@ -202,7 +214,13 @@ public final class ChangeService {
     public Change saveIfUnchanged(
             Principal caller, String environment, DraftVersion read, String message, List<Text> given) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
-        if (read.change() == null) return storeDraft(caller, environment, read.id(), message, texts, ReleasePlan.NONE);
+        if (read.change() == null)
+            return storeDraft(
+                    caller,
+                    environment,
+                    draft(read.id(), caller, message, clock.millis(), texts),
+                    texts,
+                    ReleasePlan.NONE);
         Held held = stored.requireVersion(held(caller, Verb.EDIT, environment, read.id()), read);
         return replaceDraft(caller, held, message, texts, ReleasePlan.NONE);
     }
@@ -215,7 +233,8 @@ public final class ChangeService {
         if (!held.change().author().equals(caller.name()))
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED, "Only " + held.change().author() + " may edit this draft.");
-        Change next = draft(id, caller, message, held.change().createdMillis(), texts);
+        Change next = draft(id, caller, message, held.change().createdMillis(), texts)
+                .withCoauthors(held.change().coauthors());
         checked(environment, next, texts);
         Operation planWrite = checkPlan(caller, environment, next, plan);
         List<Operation> puts = puts(environment, next, texts);
@@ -380,12 +399,26 @@ public final class ChangeService {
     public Change approve(Principal caller, String environment, String id, String reviewed) {
         Held held = held(caller, Verb.APPROVE, environment, id);
         Change approved = scheduleIfApproved(caller, held, held.flow().approve(held.change(), caller.name()));
+        if (held.rules().approvals() > 0
+                && held.level().enables(Behavior.AUTHORS_NEED_OTHERS)
+                && approved.isWrittenBy(caller.name()))
+            throw new AttuneException(
+                    ErrorCode.PERMISSION_DENIED,
+                    "The author of the commit or of the promoted release may not approve this change (expected: somebody else).");
         receipts.requireReviewed(held, caller.name(), reviewed, digest(held));
         List<String> files = approved.edits().stream()
                 .map(edit -> new Coordinate(environment, edit.application(), edit.cluster(), edit.file()).toString())
                 .toList();
         List<Operation> byFile = audit.recordTargets(caller.name(), "file.approve", files, "change " + id);
         return stored.step(held, caller.name(), "change.approve", (flow, change) -> approved, byFile);
+    }
+
+    /** Returns a warning if only the compatibility level has let the caller approve a change. */
+    Optional<String> checkApprover(Principal caller, Change approved) {
+        return approved.isWrittenBy(caller.name())
+                        && !reads.compatibilityLevel().enables(Behavior.AUTHORS_NEED_OTHERS)
+                ? Optional.of("You approved what you wrote. From compatibility level 3, that is refused.")
+                : Optional.empty();
     }
 
     /** Rejects a change. */

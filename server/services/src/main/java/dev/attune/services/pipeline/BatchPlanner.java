@@ -172,7 +172,7 @@ final class BatchPlanner {
         ResolvedEdit edit = Objects.requireNonNull(edits.get(file));
         Plan.PlannedEdit valid = null;
         try {
-            valid = validator.validate(edit, batch.clearance(), pending, importers);
+            valid = validator.validate(edit, batch, pending, importers);
         } catch (AttuneException e) {
             failures.put(file, shorten(batch.describe(file, e)));
         }

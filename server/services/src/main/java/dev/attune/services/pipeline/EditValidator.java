@@ -50,10 +50,10 @@ final class EditValidator {
     }
 
     /** Fails with the reason why the edit cannot be released. */
-    PlannedEdit validate(ResolvedEdit resolved, Clearance clearance, PendingFiles pending, Importers importers) {
+    PlannedEdit validate(ResolvedEdit resolved, Batch batch, PendingFiles pending, Importers importers) {
         FileEdit edit = resolved.edit();
-        if (edit instanceof FileEdit.Delete delete) return validateDeletion(resolved, delete, clearance, importers);
-        if (edit instanceof FileEdit.RollBack back) return validateRollback(resolved, back, clearance);
+        if (edit instanceof FileEdit.Delete delete) return validateDeletion(resolved, delete, batch, importers);
+        if (edit instanceof FileEdit.RollBack back) return validateRollback(resolved, back, batch);
         if (edit instanceof FileEdit.SetCanaryAudience set)
             return validateAudience(resolved, set.ruleName(), set.rule());
         if (edit instanceof FileEdit.DropCanary drop) return validateAudience(resolved, drop.ruleName(), null);
@@ -127,22 +127,23 @@ final class EditValidator {
     }
 
     private static PlannedEdit validateDeletion(
-            ResolvedEdit resolved, FileEdit.Delete delete, Clearance clearance, Importers importers) {
+            ResolvedEdit resolved, FileEdit.Delete delete, Batch batch, Importers importers) {
         FileSnapshot snapshot = resolved.snapshot();
         if (!delete.force()) importers.requireNone(snapshot);
-        boolean undo = clearance == Clearance.UNDO;
+        boolean undo = batch.clearance() == Clearance.UNDO;
         return new PlannedEdit(
                 resolved,
                 undo ? List.of() : List.of(new Exposure(snapshot.format(), null, "")),
-                undo ? Direction.UNDO : Direction.FORWARD,
+                undo ? RollbackHistory.classifyUndo(snapshot, batch.metadata().author()) : Direction.FORWARD,
                 ReferenceResolver.Bindings.NONE,
                 metadata -> PLANNER.delete(snapshot.file(), snapshot.pointer(), unchanged(snapshot), metadata));
     }
 
-    private PlannedEdit validateRollback(ResolvedEdit resolved, FileEdit.RollBack back, Clearance clearance) {
+    private PlannedEdit validateRollback(ResolvedEdit resolved, FileEdit.RollBack back, Batch batch) {
         FileSnapshot snapshot = resolved.snapshot();
         StoredRelease target = snapshot.readRelease(back.release());
-        Direction direction = history.findDirection(snapshot, target, clearance);
+        Direction direction = history.findDirection(
+                snapshot, target, batch.clearance(), batch.metadata().author());
         List<Exposure> exposures = new ArrayList<>();
         TxnAttachments checked = checkReturn(snapshot, target, direction != Direction.FORWARD, "", exposures);
         return new PlannedEdit(

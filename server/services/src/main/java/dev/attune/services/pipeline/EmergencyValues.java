@@ -75,6 +75,15 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, long revisio
         return SystemKeys.of(FOLDER + file);
     }
 
+    /** Returns who deleted a file in an emergency. The file must not exist. */
+    static Optional<String> findDeleter(FileSnapshot snapshot) {
+        return snapshot.view().get(key(snapshot.file())).stream()
+                .flatMap(stored -> decode(stored).entries.stream())
+                .filter(each -> each.key.equals(snapshot.file().file()) && each.digest.isEmpty())
+                .map(Entry::author)
+                .findFirst();
+    }
+
     /** Returns the write that records the values of an emergency release, unless that changes none for all instances. */
     static Optional<Operation> planRecord(Plan.PlannedEdit planned, ReleaseMetadata metadata) {
         FileEdit edit = planned.resolved().edit();

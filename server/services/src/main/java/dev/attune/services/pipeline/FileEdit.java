@@ -30,6 +30,10 @@ public sealed interface FileEdit {
         return "file.publish";
     }
 
+    default String auditDetail(String message) {
+        return message;
+    }
+
     default String auditTarget() {
         return file().toString();
     }
@@ -72,6 +76,11 @@ public sealed interface FileEdit {
         @Override
         public String auditAction() {
             return "file.rollback";
+        }
+
+        @Override
+        public String auditDetail(String message) {
+            return "to release " + release + (message.isEmpty() ? "" : ": " + message);
         }
     }
 

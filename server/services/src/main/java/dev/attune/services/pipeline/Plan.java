@@ -47,6 +47,8 @@ record Plan(Batch batch, List<PlannedEdit> files, List<Compare> conditions, Map<
         FORWARD,
         /** Back to the state before the last release. */
         UNDO,
+        /** Back to the state before somebody else's rollback or emergency release. */
+        OVERRULE,
         /** Back to an older release. */
         FURTHER_BACK
     }

@@ -55,8 +55,9 @@ public final class ReleaseGate {
                     "An emergency release needs a reason (expected: a message, as with -m)");
         List<String> warnings = new ArrayList<>();
         for (Plan.PlannedEdit file : plan.files()) {
-            if (file.direction() == Plan.Direction.FURTHER_BACK)
-                checkOldRollback(plan.batch(), file.resolved()).ifPresent(warnings::add);
+            if (file.direction() == Plan.Direction.FURTHER_BACK || file.direction() == Plan.Direction.OVERRULE)
+                checkOldRollback(plan.batch(), file.resolved(), file.direction() == Plan.Direction.OVERRULE)
+                        .ifPresent(warnings::add);
             for (Plan.Exposure each : file.exposures()) {
                 try {
                     check(plan.batch(), file.resolved(), each);
@@ -69,14 +70,20 @@ public final class ReleaseGate {
     }
 
     /** Returns a warning if only the compatibility level lets the rollback pass. */
-    private Optional<String> checkOldRollback(Batch batch, ResolvedEdit edit) {
+    private Optional<String> checkOldRollback(Batch batch, ResolvedEdit edit, boolean overrules) {
         try {
             requireOpenEnvironment(batch, edit);
             return Optional.empty();
         } catch (AttuneException e) {
+            String context = overrules
+                    ? "This rollback undoes somebody else's rollback or emergency release: "
+                    : "This rollback undoes more than the last release: ";
             if (level.get().enables(CompatibilityLevel.Behavior.OLD_ROLLBACKS_GATED))
-                throw batch.describe(
-                        edit.file(), Plan.Exposure.explain("This rollback undoes more than the last release: ", e));
+                throw batch.describe(edit.file(), Plan.Exposure.explain(context, e));
+            if (overrules)
+                return Optional.of(
+                        "This rollback of " + edit.file()
+                                + " undoes somebody else's rollback or emergency release. From compatibility level 3, approvals and freezes apply to that.");
             return Optional.of(
                     "This rollback of " + edit.file()
                             + " undoes more than the last release. From compatibility level 3, approvals and freezes apply to that.");

@@ -3,6 +3,8 @@ package dev.attune.services.pipeline;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.model.CallerNames;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.outcomes.ReleaseOutcome;
@@ -22,19 +24,30 @@ final class RollbackHistory {
     }
 
     /** Returns {@code FORWARD} for a release that was never current. */
-    Direction findDirection(FileSnapshot snapshot, StoredRelease target, Clearance clearance) {
+    Direction findDirection(FileSnapshot snapshot, StoredRelease target, Clearance clearance, String who) {
         Pointer pointer = snapshot.pointer().orElseThrow();
         Optional<StoredRelease> last = findRelease(snapshot, pointer.isDeleted() ? pointer.latest() : pointer.stable());
         // A change has recorded what it replaced, which spares a search of all rollouts for each of its files.
         if (clearance == Clearance.UNDO
-                && (!pointer.isDeleted() || target.release().number() == pointer.latest())) return Direction.UNDO;
-        boolean undo = last.filter(each -> (!pointer.isDeleted() && hasSameValues(each, target))
-                        || findRelease(snapshot, findPrevious(snapshot, each))
-                                .filter(previous -> hasSameValues(previous, target))
-                                .isPresent())
+                && (!pointer.isDeleted() || target.release().number() == pointer.latest()))
+            return classifyUndo(snapshot, who);
+        if (!pointer.isDeleted()
+                && last.filter(each -> hasSameValues(each, target)).isPresent()) return Direction.UNDO;
+        boolean undo = last.flatMap(each -> findRelease(snapshot, findPrevious(snapshot, each)))
+                .filter(previous -> hasSameValues(previous, target))
                 .isPresent();
-        if (undo) return Direction.UNDO;
+        if (undo) return classifyUndo(snapshot, who);
         return wasCurrent(snapshot, target) ? Direction.FURTHER_BACK : Direction.FORWARD;
+    }
+
+    /** Returns the direction of an edit that undoes the last release or deletion. */
+    static Direction classifyUndo(FileSnapshot snapshot, String who) {
+        Optional<String> decider = snapshot.current() == 0
+                ? EmergencyValues.findDeleter(snapshot)
+                : findRelease(snapshot, snapshot.current())
+                        .filter(last -> last.emergency() || last.release().kind() == ReleaseKind.ROLLBACK)
+                        .map(last -> last.release().author());
+        return decider.filter(each -> !CallerNames.isSame(each, who)).isPresent() ? Direction.OVERRULE : Direction.UNDO;
     }
 
     boolean wasCurrent(FileSnapshot snapshot, StoredRelease release) {

@@ -134,7 +134,8 @@ public final class WritePipeline {
         if (move instanceof FilePlan.Unchanged) {
             view.requireCurrent();
         } else {
-            records.add(audit.record(metadata.author(), edit.auditAction(), edit.auditTarget(), metadata.message()));
+            records.add(audit.record(
+                    metadata.author(), edit.auditAction(), edit.auditTarget(), edit.auditDetail(metadata.message())));
             if (strategy != null)
                 prepared.plan()
                         .describePolicy()

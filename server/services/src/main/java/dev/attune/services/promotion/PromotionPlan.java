@@ -18,9 +18,15 @@ import org.jspecify.annotations.Nullable;
  * The planned files of a promotion.
  *
  * @param origins the messages of the promoted releases, newest first
+ * @param authors who wrote the promoted releases
  * @param digest identifies the releases that were compared and the keys that are copied
  */
-record PromotionPlan(PromotionScope scope, List<FileComparison.Plan> files, List<String> origins, String digest) {
+record PromotionPlan(
+        PromotionScope scope,
+        List<FileComparison.Plan> files,
+        List<String> origins,
+        List<String> authors,
+        String digest) {
     private static final int DIGEST_CHARACTERS = 12;
     private static final int PART_LENGTH_MAX = Release.MESSAGE_LENGTH_MAX / 4;
 

@@ -203,7 +203,12 @@ final class PromotionReleaser {
                     put.content()));
         }
         return changes.create(
-                        caller, plan.scope().to(), plan.describe(ApiValues.orEmpty(request.message())), texts, rollout)
+                        caller,
+                        plan.scope().to(),
+                        plan.describe(ApiValues.orEmpty(request.message())),
+                        texts,
+                        rollout,
+                        plan.authors())
                 .id();
     }
 }

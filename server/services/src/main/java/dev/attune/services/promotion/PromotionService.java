@@ -44,14 +44,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two environments and promotes their differences as one change request. Thread-safe; blocks. */
 public final class PromotionService {
     private static final int PATTERNS_MAX = 1000;
     private static final int ORIGINS_MAX = 20;
-    private static final Pattern CHANGE_SUFFIX = Pattern.compile(" \\(change \\w+\\)$");
     private static final long RESPONSE_CHARACTERS_MAX =
             Math.min(8 << 20, MemoryBudget.ofHeap().readBytesMax());
 
@@ -124,6 +122,7 @@ public final class PromotionService {
         Set<String> unmatched = new LinkedHashSet<>(orEmpty(request.keys()));
         List<FileComparison.Plan> plans = new ArrayList<>();
         Map<Long, String> origins = new TreeMap<>(Comparator.reverseOrder());
+        ReleaseAuthors authors = new ReleaseAuthors(store);
         StringBuilder basis = new StringBuilder(scope.from());
         AtomicLong size = new AtomicLong();
         reader.read(caller, scope, (source, target) -> {
@@ -142,7 +141,9 @@ public final class PromotionService {
                         plan.description().keys()));
                 if (!plan.copiedSecrets().isEmpty()) basis.append(plan.copiedSecrets());
                 Release origin = Objects.requireNonNull(source.view()).release();
-                String message = CHANGE_SUFFIX.matcher(origin.message()).replaceFirst("");
+                authors.add(source.file(), origin);
+                String message =
+                        ReleaseAuthors.CHANGE_SUFFIX.matcher(origin.message()).replaceFirst("");
                 if (!message.isBlank() && origins.size() < ORIGINS_MAX) origins.put(origin.revision(), message);
             }
             countSize(plan.description(), size);
@@ -156,6 +157,7 @@ public final class PromotionService {
                 scope,
                 plans,
                 origins.values().stream().distinct().toList(),
+                authors.toList(),
                 Digests.sha256(Bytes.utf8(basis.toString())));
     }
 

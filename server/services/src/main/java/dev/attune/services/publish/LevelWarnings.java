@@ -22,7 +22,7 @@ import java.util.Optional;
 record LevelWarnings(CompatibilityLevel level, FileService files) {
     List<String> find(Principal caller, Coordinate file, Release release) {
         boolean tags = !level.enables(CompatibilityLevel.Behavior.YAML_TAGS_REFUSED)
-                && release.text().toUtf8().contains("!");
+                && YamlTags.mayHaveInvalid(release.text().toUtf8());
         boolean secrets =
                 !level.enables(CompatibilityLevel.Behavior.REPLACED_SECRETS_ENCRYPTED) && release.parent() > 0;
         List<String> warnings = new ArrayList<>();

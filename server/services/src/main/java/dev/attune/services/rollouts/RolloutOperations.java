@@ -1,10 +1,12 @@
 package dev.attune.services.rollouts;
 
 import dev.attune.api.rollouts.StageAssessment;
+import dev.attune.config.change.Change;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.release.Cohort;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.Json;
@@ -354,6 +356,25 @@ public final class RolloutOperations {
     /** Connected instances that are concerned and are not asked, because they understand no directives. */
     public FleetView<Set<InstanceRef>> silent(RolloutRecord record) {
         return Futures.await(around.enrolment.silent(record));
+    }
+
+    /**
+     * Fails with {@code PERMISSION_DENIED} if the caller wrote the approved change of a rollout, whose stages are part of the approval.
+     * Returns a warning if only the compatibility level allows that.
+     */
+    Optional<String> checkAdvance(RolloutRecord record, String who) {
+        if (record.plan().change().isEmpty()) return Optional.empty();
+        boolean own = reads.one(Change.key(record.environment(), record.plan().change()), ReadLevel.LINEARIZABLE)
+                .map(stored -> Change.decode(stored.value()))
+                .filter(change -> !change.approvers().isEmpty() && change.isWrittenBy(who))
+                .isPresent();
+        if (!own) return Optional.empty();
+        if (reads.compatibilityLevel().enables(Behavior.AUTHORS_NEED_OTHERS))
+            throw new AttuneException(
+                    ErrorCode.PERMISSION_DENIED,
+                    "The author may not skip an approved stage (expected: somebody else).");
+        return Optional.of(
+                "You skipped an approved stage of your own change. From compatibility level 3, that is refused.");
     }
 
     /** Pauses, resumes, advances or aborts a rollout, and returns its new state. */

@@ -97,9 +97,11 @@ public final class RolloutRoutes implements Routes {
                             number(request),
                             kind,
                             FileRequests.message(request));
-                    return Reply.json(200, RolloutJson.record(record));
+                    return Reply.json(200, RolloutJson.record(record))
+                            .warning(rollouts.checkCommand(request.principal(), record, kind));
                 })
                 .query("message", "why, in your words")
+                .headers(ApiHeader.WARNING)
                 .needs(Verb.RELEASE)
                 .returns(200, RolloutInfo.class)
                 .summary(summary));

@@ -138,8 +138,14 @@ public final class RolloutService {
     /** Pauses, resumes, promotes or aborts one; completes with the rollout as it stands after. */
     public RolloutRecord command(
             Principal caller, String environment, long number, RolloutControl.Kind kind, String message) {
-        allowed(caller, Verb.RELEASE, environment, number);
+        Rollout rollout = allowed(caller, Verb.RELEASE, environment, number);
+        checkCommand(caller, rollout.record(), kind);
         return rollouts.command(environment, number, new RolloutControl(kind, caller.name(), message));
+    }
+
+    /** See {@link RolloutOperations#checkAdvance}. */
+    Optional<String> checkCommand(Principal caller, RolloutRecord record, RolloutControl.Kind kind) {
+        return kind == RolloutControl.Kind.PROMOTE ? rollouts.checkAdvance(record, caller.name()) : Optional.empty();
     }
 
     private Rollout allowed(Principal caller, Verb verb, String environment, long number) {

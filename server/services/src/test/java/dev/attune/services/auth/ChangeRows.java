@@ -15,6 +15,10 @@ final class ChangeRows {
     static void addTo(ServiceMatrix matrix, ChangeService changes) {
         matrix.row("ChangeService.create/4", Set.of(Verb.EDIT), by -> changes.create(by, "prod", "", List.of()));
         matrix.row(
+                "ChangeService.create/6",
+                Set.of(Verb.EDIT),
+                by -> changes.create(by, "prod", "", List.of(), null, List.of()));
+        matrix.row(
                 "ChangeService.saveIfUnchanged/5",
                 Set.of(Verb.EDIT),
                 by -> changes.saveIfUnchanged(

@@ -2,7 +2,10 @@ package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
 import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.model.config.InstanceSpec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -167,7 +170,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
     }
 
     @Test
-    void requestOfAPipeline_carriesTheCommitAndItsAuthor() throws Exception {
+    void requestOfAPipeline_carriesTheCommit_whoseAuthorCannotApprove() throws Exception {
         write("checkout/config/a.properties", "size=1\n");
         String commit;
         try (Git git =
@@ -175,7 +178,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
             git.add().addFilepattern(".").call();
             commit = git.commit()
                     .setSign(false)
-                    .setAuthor("Ada", "ada@example.org")
+                    .setAuthor("Ada", "lovelace@example.org")
                     .setMessage("Add the pool")
                     .call()
                     .getName();
@@ -185,7 +188,78 @@ final class ProductionControlsTest extends SharedNodeFixture {
         ok("promote s12/shop p12");
 
         assertThat(ok("change show p12 " + changes("p12", "REVIEW").get(0)))
-                .contains("Add the pool (promoted from s12", "Ada, commit " + commit);
+                .contains("Add the pool (promoted from s12", "Ada <lovelace@example.org>, commit " + commit);
+
+        ok("apply p12/direct checkout/config");
+        List<String> requests = changes("p12", "REVIEW");
+        assertThat(requests).hasSize(2);
+        for (String name : List.of("ada", "Lovelace@example.org", "lovelace")) {
+            InProcessCli author = node.as(name, "publisher");
+            for (String id : requests)
+                assertThat(author.refused("", "change", "approve", "p12", id)).contains("author of the commit");
+        }
+        InProcessCli reviewer = node.as("reviewer12", "publisher");
+        for (String id : requests) ok(reviewer, "change approve p12 " + id);
+    }
+
+    @Test
+    void authorOfAPromotedRelease_cannotApprove_butItsReviewerCan() throws Exception {
+        InProcessCli lee = node.as("lee", "publisher");
+        InProcessCli reviewer = node.as("reviewer16", "publisher");
+        lee.ok("size=1\n", "put", "s16/direct/a.properties");
+        put("s16/reviewed/a.properties", "size=1\n");
+        for (String environment : List.of("s16", "p16")) ok("settings env " + environment + " --approvals 1");
+        ok(lee, "set s16/reviewed/a.properties size 2 --submit");
+        String staged = changes("s16", "REVIEW").get(0);
+        for (String step : List.of("approve", "release")) ok(reviewer, "change " + step + " s16 " + staged);
+
+        for (String application : List.of("direct", "reviewed")) {
+            ok("promote s16/" + application + " p16");
+            String id = changes("p16", "REVIEW").get(0);
+            assertThat(lee.refused("", "change", "approve", "p16", id)).contains("promoted release");
+            ok(reviewer, "change approve p16 " + id);
+        }
+    }
+
+    @Test
+    void approvedStage_isSkippedOnlyBySomebodyElse() throws Exception {
+        InProcessCli reviewer = node.as("reviewer17", "publisher");
+        put("p17/shop/a.properties", "size=1\n");
+        ok("settings env p17 --approvals 1");
+        try (AttuneClient client = AttuneClient.builder()
+                .endpoints(node.cli().endpoints())
+                .token(node.cli().token())
+                .snapshotDirectory(null)
+                .build()) {
+            Config config = client.config(InstanceSpec.of("i1", "p17", "shop"));
+            ok("change create p17 --submit --set shop/a.properties:size=2 --strategy staged --stage 1:3600");
+            String id = changes("p17", "REVIEW").get(0);
+            ok(reviewer, "change approve p17 " + id);
+            ok("change release p17 " + id);
+            Centre.until(
+                    "the stage has begun", () -> config.getString("size", "").equals("2"));
+
+            assertThat(node.refused("", "rollout", "advance", "p17", "1")).contains("may not skip");
+            ok("rollout pause p17 1");
+            ok("rollout resume p17 1");
+            ok(reviewer, "rollout advance p17 1");
+        }
+    }
+
+    @Test
+    void revoke_listsTheValidTokensThatThePersonCreated() throws Exception {
+        InProcessCli quinn = node.as("quinn", "admin");
+        ok(quinn, "token create laptop --role admin");
+        ok(node.as("quinnton", "admin"), "token create unrelated --role reader");
+
+        String told = ok("user revoke Quinn");
+        assertThat(told)
+                .contains("revoked token", "created the token laptop (admin)")
+                .doesNotContain("unrelated");
+        assertThat(node.refused("", "user", "revoke", "quinn")).contains("created the token laptop");
+
+        ok(told.substring(told.indexOf("token revoke ")).lines().findFirst().orElseThrow());
+        assertThat(node.refused("", "user", "revoke", "quinn")).doesNotContain("laptop");
     }
 
     @Test
@@ -253,6 +327,14 @@ final class ProductionControlsTest extends SharedNodeFixture {
 
             ok(cli, "set p/shop/a.properties size 5 --emergency -m outage");
             assertThat(ok(cli, "promote d/shop p")).contains("warning: undoes the emergency release of size");
+            InProcessCli writer = old.as("writer", "publisher");
+            assertThat(writer.run("", "rollback", "p/shop/a.properties", "5").text())
+                    .contains("rolled back", "somebody else's", "From compatibility level 3");
+
+            ok(writer, "set d/shop/a.properties size 6");
+            String request = ok(cli, "promote d/shop p").replaceAll("(?s).*change approve p (\\w+).*", "$1");
+            assertThat(writer.run("", "change", "approve", "p", request).text())
+                    .contains("APPROVED", "You approved what you wrote");
         }
     }
 }

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every command and route that writes a file, against every rule of the write pipeline. Each write replaces the secret "old" with "typed", also by rolling back. */
 final class WriteRulesTest extends SharedNodeFixture {
@@ -171,6 +172,35 @@ final class WriteRulesTest extends SharedNodeFixture {
         assertThat(undo.run(environment))
                 .contains("changes a secret of " + environment + "/orders/default/app.properties: password.");
         assertThat(reveal(environment)).contains("password=typed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"rollback FILE 2", "set FILE size 2 --emergency -m outage", "delete FILE --emergency -m outage"})
+    void undoOfARollbackOrEmergency_passesAFreezeOnlyForItsAuthor(String decision) throws Exception {
+        String environment = prepare("{" + FREEZE + "}");
+        String file = environment + "/orders/app.properties";
+        ok(decision.replace("FILE", file));
+        InProcessCli developer = node.as("developer-" + environment, "publisher");
+
+        for (String undo :
+                List.of("rollback " + file + " 3", "release " + environment + " --rollback orders/app.properties=3"))
+            assertThat(run(developer, undo)).contains("somebody else's rollback or emergency release", "frozen");
+
+        ok("rollback " + file + " 3");
+        assertThat(ok("audit list --target " + environment + "/orders"))
+                .containsPattern("file.rollback .* to release 3");
+    }
+
+    @Test
+    void changeRollback_ofSomebodyElsesEmergency_needsApproval() throws Exception {
+        String environment = prepare("{\"approvals\": 1}");
+        ok("change create " + environment + " --submit --put orders/new.properties=source/app.properties");
+        String change = environment + " " + changes(environment, "REVIEW").get(0);
+        ok("change release " + change + " --emergency -m outage");
+
+        assertThat(run(node.as("developer-" + environment, "publisher"), "change rollback " + change))
+                .contains("somebody else's rollback or emergency release", "To request approval");
     }
 
     @ParameterizedTest

@@ -45,7 +45,7 @@ final class TokenRecoverCommand extends BaseCommand {
         context.answer(
                 CliJson.object().put("file", token.toString()),
                 () -> "wrote an administrator token to " + token + "; it expires after 24 hours\n"
-                        + "Next: attune token create me --role admin --to FILE --token-file " + token);
+                        + "Next: attune token create YOUR_NAME --role admin --to FILE --token-file " + token);
         return 0;
     }
 }

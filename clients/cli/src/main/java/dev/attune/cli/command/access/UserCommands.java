@@ -8,20 +8,28 @@ import dev.attune.api.access.PasswordChangeRequest;
 import dev.attune.api.access.PasswordResetRequest;
 import dev.attune.api.access.RevokedAccess;
 import dev.attune.api.access.TokenInfo;
+import dev.attune.api.access.TokenList;
 import dev.attune.api.access.UserInfo;
 import dev.attune.api.access.UserList;
 import dev.attune.api.access.UserPassword;
 import dev.attune.api.access.UserRequest;
+import dev.attune.api.audit.AuditPage;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
+import dev.attune.model.AttuneException;
+import dev.attune.model.CallerNames;
+import dev.attune.model.ErrorCode;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -179,8 +187,52 @@ public final class UserCommands {
         @Override
         public Integer call() {
             ApiRequest request = ApiRequest.of("DELETE", BASE.resolve(name, "access"));
-            context.answer(context.client().call(request, RevokedAccess.class), this::describe);
+            try {
+                context.answer(context.client().call(request, RevokedAccess.class), this::describe);
+            } catch (AttuneException e) {
+                // A person whose logins have expired holds nothing, but may have created tokens.
+                if (e.code() == ErrorCode.NOT_FOUND) reportCreatedTokens();
+                throw e;
+            }
+            reportCreatedTokens();
             return 0;
+        }
+
+        /** Services may use these tokens, so they are not revoked. */
+        private void reportCreatedTokens() {
+            try {
+                Set<String> created = findCreatedTokenIds();
+                for (TokenInfo each : context.client()
+                        .get(ApiPath.of("tokens"), TokenList.class)
+                        .body()
+                        .tokens()) {
+                    boolean valid = each.expires() == null
+                            || Instant.parse(each.expires()).isAfter(Instant.now());
+                    if (valid && created.contains(each.id()))
+                        context.terminal()
+                                .say("warning: " + name + " created the token " + each.name() + " (" + each.role()
+                                        + "), which is still valid. To revoke it: attune token revoke " + each.id());
+                }
+            } catch (AttuneException e) {
+                context.terminal()
+                        .say("warning: the tokens that " + name + " created cannot be listed: " + e.getMessage());
+            }
+        }
+
+        private Set<String> findCreatedTokenIds() {
+            Set<String> ids = new HashSet<>();
+            ApiPath path = ApiPath.of("audit").query("who", name).query("limit", 500);
+            Long before = 0L;
+            while (before != null) {
+                AuditPage page = context.client()
+                        .get(path.query("before", before), AuditPage.class)
+                        .body();
+                for (AuditPage.Entry each : page.records())
+                    if (each.action().equals("token.create") && CallerNames.isSame(each.who(), name))
+                        ids.add(each.target().split(" ", -1)[0]);
+                before = page.before();
+            }
+            return ids;
         }
 
         private String describe(RevokedAccess revoked) {

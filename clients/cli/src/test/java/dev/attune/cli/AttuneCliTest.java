@@ -164,7 +164,7 @@ final class AttuneCliTest {
                         "PUT /api/v1/envs/prod/settings");
         assertThat(seen.get(0).body()).isEqualTo("8");
         assertThat(seen.get(2).body()).contains("\"text\":\"v: 2\"").contains("\"percent\":10.0");
-        assertThat(seen.get(8).body()).contains("\"approvals\":2");
+        assertThat(seen.get(9).body()).contains("\"approvals\":2");
     }
 
     @Test

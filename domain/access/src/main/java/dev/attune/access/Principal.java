@@ -78,6 +78,11 @@ public record Principal(
                 name, role, tokenId, expiresMillis, rights.onlyReading(), groups, rightsRevision, keyGrants);
     }
 
+    /** Returns whether this caller's instances of an application are observers, which never vote. */
+    public boolean isObserver(String environment, String application) {
+        return rights.onlyObserves(environment, application);
+    }
+
     public boolean may(Permission permission) {
         if (permission == Permission.READ_KEYS && !keyGrants.isEmpty()) return true;
         if (permission == Permission.WRITE_KEYS && keyGrants.stream().anyMatch(KeyGrant::write)) return true;

@@ -424,7 +424,7 @@ final class ServerSession implements ClientFrame.Handler {
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted =
                     services.subscriptions().subscribe(principal, criteria);
             InstanceRegistry instances = services.fleet().instances();
-            boolean observes = frame.isObserver() || instances.isObserver(principal, spec);
+            boolean observes = frame.isObserver() || principal.isObserver(spec.environment(), spec.application());
             InstanceRegistry.Entry entry = observes
                     ? instances.follows(principal, spec, criteria.files())
                     : instances.joined(principal, spec, criteria.files(), frame.votes());

@@ -32,11 +32,6 @@ public interface InstanceRegistry {
      */
     Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes);
 
-    /** Returns whether the caller's token makes this instance an observer, which never votes. */
-    default boolean isObserver(Principal caller, InstanceSpec spec) {
-        return caller.rights().onlyObserves(spec.environment(), spec.application());
-    }
-
     /** Somebody who only listens has subscribed. */
     default Entry follows(Principal caller, InstanceSpec spec, Set<String> files) {
         return joined(caller, spec, files, false);

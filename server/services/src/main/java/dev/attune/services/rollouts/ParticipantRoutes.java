@@ -89,7 +89,7 @@ public final class ParticipantRoutes implements Routes {
         InstanceSpec spec = FileRequests.instance(request);
         Set<String> files = FileRequests.checked(() -> SseRoutes.files(request));
         Principal caller = request.principal();
-        if (instances.isObserver(caller, spec))
+        if (caller.isObserver(spec.environment(), spec.application()))
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED, "This token only observes, so it cannot take part in rollouts.");
         var subscribe = subscriptions.subscribe(caller, new SubscriptionService.Criteria(spec, files, false, 0));

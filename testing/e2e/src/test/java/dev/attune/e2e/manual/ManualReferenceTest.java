@@ -71,7 +71,7 @@ final class ManualReferenceTest {
                 assertThatCode(() -> new PolicyReader(LANGUAGE).read(example.group(1)))
                         .as("policy example in %s:%n%s", page.name(), example.group(1))
                         .doesNotThrowAnyException();
-                examples++;
+                examples += example.group(1).split("(?m)^---$", -1).length;
             }
         }
 

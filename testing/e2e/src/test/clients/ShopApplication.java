@@ -30,6 +30,12 @@ public class ShopApplication {
     @Value("${batch.workers:0}")
     private volatile int workers;
 
+    @Value("${partner.rate:0}")
+    private volatile int partnerRate;
+
+    @Value("${consumer.workers:0}")
+    private volatile int consumerWorkers;
+
     ShopApplication(JdbcTemplate database) {
         this.database = database;
     }

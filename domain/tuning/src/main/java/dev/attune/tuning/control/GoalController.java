@@ -79,6 +79,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
 
         TreeMap<String, Double> evidence = collectEvidence(model, state, seen);
         if (choice.kind == Choice.Kind.LOST || choice.kind == Choice.Kind.GIVE_UP) evidence.put(GoalStep.LOST, 1.0);
+        if (choice.kind == Choice.Kind.UNDO || choice.kind == Choice.Kind.GIVE_UP) evidence.put(GoalStep.UNDOES, 1.0);
         boolean change = !Double.isNaN(choice.value) && choice.value != seen.current();
         boolean restores = choice.restores();
         Proposal proposal = change
@@ -109,8 +110,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         if (goal.excess(seen.metric()) > 0) return new ReliefPlanner(this, model, state, seen).choose(before);
         state.undoTo = Double.NaN;
         state.endFutileMoves();
-        state.relief.endIncident();
-        state.relief.metAway = current != home(seen);
+        state.relief.endIncident(current, current != home(seen), model.isCapacity());
         return new ReturnPlanner(this, model, state, seen).choose();
     }
 

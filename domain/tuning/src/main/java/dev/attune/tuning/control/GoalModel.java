@@ -137,13 +137,19 @@ final class GoalModel {
 
     /** Returns whether the metric is a share of failures that a lower value removes, as with a rate limit. */
     boolean limitsFailures() {
-        return controller.direction().limitsFailures() && relief() < 0;
+        return controller.direction().isShare() && goal.direction() == Goal.Direction.BELOW && relief() < 0;
+    }
+
+    /** Returns whether all work fails, as with a locked table. That says nothing about the value of the key. */
+    boolean completesNothing() {
+        return limitsFailures() ? here.metric() >= 1 : here.throughput() == 0;
     }
 
     /** Returns the metric that is expected at a value. Under a lower limit, as much work is expected to succeed as before. */
     double predict(OperatingPoint from, double value) {
         if (limitsFailures() && !hasSetPoint()) return Math.max(0, 1 - (1 - from.metric()) * from.value() / value);
-        return curve(input(from), from.metric()).predict(input(from), from.metric(), value);
+        double metric = curve(input(from), from.metric()).predict(input(from), from.metric(), value);
+        return controller.direction().isShare() && from.metric() <= 1 ? Math.min(1, metric) : metric;
     }
 
     /** Returns a value, or the declared one if the value is on its wrong side and the policy does not allow that. */
@@ -277,6 +283,7 @@ final class GoalModel {
 
     /** Returns whether one value did clearly better than another: more work completed, or the goal came closer. */
     boolean isBetter(ValueResult one, ValueResult other) {
+        if (limitsFailures() && keepsSuccesses(one.point(), other.point())) return true;
         if (!measuresWork()) {
             if (one.growing() || other.growing())
                 return one.drift() < other.drift() - DRIFT_BETTER * Math.abs(other.drift());
@@ -289,6 +296,12 @@ final class GoalModel {
         double way = Math.abs(curve.metricChange(other.point().metric(), goal.value()));
         boolean closer = isClearlyCloser(one, other) && progress(one, other) > PROGRESS_MIN * way;
         return workChange > least || (closer && one.point().throughput() > 0 && !(workChange < -least));
+    }
+
+    /** A share of failures near 1 hardly moves, so a lower limit also counts as better if it has removed mostly failures. */
+    private static boolean keepsSuccesses(OperatingPoint lower, OperatingPoint higher) {
+        double factor = higher.value() / lower.value();
+        return factor > 1 && 1 - lower.metric() > StrictMath.sqrt(factor) * (1 - higher.metric());
     }
 
     /** Returns whether the metric of one value is closer to the goal than that of another, by more than its noise. */

@@ -26,7 +26,7 @@ final class GoalState {
     /** The size of a measurement in the state of version 7b562636. */
     private static final int LEGACY_POINT_BYTES = 26;
 
-    /** The value of the key, the value before it, and the time of the change. */
+    /** The value of the key, the value from which the policy stepped to it, and the time of the change. */
     double value = Double.NaN;
 
     double previous = Double.NaN;
@@ -118,7 +118,7 @@ final class GoalState {
             forgetLimits();
             relief.endSteps();
         }
-        previous = undone ? Double.NaN : value;
+        previous = undone || !own ? Double.NaN : value;
         changedMillis = Double.isNaN(value) ? 0 : seen.changedMillis();
         value = seen.current();
         undoTo = Double.NaN;

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next value for one tick in which the goal is missed. The key steps in the direction that helps, and stays away from
- * its declared value only while the result is better than it was there. Updates the state; not thread-safe.
+ * its declared value while the evidence says that this is better, even if the goal stays missed. Steps that fail are undone to where
+ * they started. Updates the state; not thread-safe.
  */
 final class ReliefPlanner {
     /** A smaller step is lost in the noise, and a larger one is a risk for the systems downstream. */
@@ -28,7 +29,7 @@ final class ReliefPlanner {
     /** A failed step is tried again after this share of the time for which the goal has been missed. */
     private static final double RETRY_SHARE = 0.5;
 
-    /** The share if the declared value was too small before the incident, and so will be after it. */
+    /** The share if the current value was too small before the incident, and so will be after it. */
     private static final double RETRY_SHARE_SOON = 1 / 20.0;
 
     private final GoalController controller;
@@ -57,8 +58,9 @@ final class ReliefPlanner {
     Choice choose(@Nullable OperatingPoint before) {
         if (relief.atHome != null && relief.atHome.value() != home) relief.atHome = null;
         ValueResult start = relief.start;
-        if (before != null && start != null && isBeyond(current, before.value())) checkStep(start);
+        if (before != null && start != null && isBeyond(current, before.value())) checkStep(start, before);
         if (current == home) compareAtHome();
+        if (model.completesNothing()) relief.comparedMillis = seen.nowMillis();
         if (!Double.isNaN(state.undoTo)) return undo();
         if (followsGiveBack()) return takeBackCapacity();
         if (mayBeNoise()) return Choice.stay("the goal has been missed only briefly");
@@ -110,11 +112,14 @@ final class ReliefPlanner {
         return Math.max(FACTOR_MIN, Math.min(FACTOR_MAX, StrictMath.exp(Math.abs(change))));
     }
 
-    private void checkStep(ValueResult start) {
-        boolean helped = model.isBetter(here, start);
+    /** The system may have got worse since the first of several steps, so the last one is also checked by itself. */
+    private void checkStep(ValueResult start, OperatingPoint before) {
+        boolean helped = model.isBetter(here, start)
+                || model.isBetter(here, new ValueResult(before, start.drift(), start.growing()));
         if (model.measuresWork()) state.workElasticity = helped ? 1 : 0;
         if (helped) {
             state.effective = true;
+            relief.helped = true;
             state.endFutileMoves();
             return;
         }
@@ -123,14 +128,14 @@ final class ReliefPlanner {
         state.endFutileMoves();
         relief.failures++;
         relief.useless = current;
-        ValueResult atHome = relief.atHome;
-        boolean startedAway = isBeyond(start.value(), home);
-        if (startedAway && (mustStayAway() || (atHome != null && model.isBetter(start, atHome)))) {
+        // Spare capacity does no harm, but a lowered limit holds work back, so it must prove itself again.
+        relief.helped &= model.isCapacity();
+        if (isBeyond(start.value(), home)) {
             state.undoTo = start.value();
             waitAt(start);
         } else {
             state.undoTo = home;
-            relief.left = startedAway ? start : here;
+            relief.left = here;
         }
     }
 
@@ -138,18 +143,22 @@ final class ReliefPlanner {
     private boolean mayStillHelp(ValueResult start) {
         if (model.measuresWork() || (!model.knowsDirection() && relief.failures == 0)) return false;
         boolean drainsFaster = start.drift() < 0 && here.drift() < start.drift();
-        if (here.growing() || drainsFaster || mustStayAway() || move(1) == current) return true;
+        if (here.growing() || drainsFaster || mustStayAway()) return true;
+        // Spare capacity may stay at the bound, but a limit must not hold work back in vain.
+        if (move(1) == current) return model.isCapacity();
         return relief.failures == 0 && state.futileMoves < FUTILE_STEPS_MAX;
     }
 
     /** Compares the declared value with the one that was left for it, and goes back if that was better. */
     private void compareAtHome() {
         ValueResult left = relief.left;
-        relief.atHome = here;
+        relief.atHome = model.completesNothing() ? null : here;
         relief.left = null;
+        relief.helped = false;
         if (left == null) return;
         if (left.value() != relief.useless && model.isBetter(left, here)) {
             state.undoTo = left.value();
+            relief.helped = true;
             relief.comparedMillis = seen.nowMillis();
             waitAt(left);
             return;
@@ -171,9 +180,7 @@ final class ReliefPlanner {
     }
 
     private Choice giveUp(String why) {
-        ValueResult atHome = relief.atHome;
-        boolean helps = (atHome != null && model.isBetter(here, atHome)) || here.drift() < 0;
-        if (!isBeyond(current, home) || helps || mustStayAway() || isBrief() || !isRetryDue(relief.comparedMillis))
+        if (!isBeyond(current, home) || beatsHome() || mustStayAway() || isBrief() || !isRetryDue(relief.comparedMillis))
             return Choice.lost(why);
         state.undoTo = home;
         state.endFutileMoves();
@@ -183,6 +190,16 @@ final class ReliefPlanner {
                 Choice.Kind.GIVE_UP,
                 home,
                 "the goal cannot be held (" + why + "), so the declared value applies again");
+    }
+
+    /**
+     * Returns whether the evidence favors the current value. A throughput can be compared with an earlier one. A metric alone also
+     * follows the load, so there it is enough that the steps in the stated direction have helped.
+     */
+    private boolean beatsHome() {
+        ValueResult atHome = relief.atHome;
+        if ((atHome != null && model.isBetter(here, atHome)) || here.drift() < 0) return true;
+        return relief.helped && model.statesDirection() && !model.measuresWork();
     }
 
     /** A hard limit is not put at risk for a comparison, once the key is known to affect it. */
@@ -198,7 +215,7 @@ final class ReliefPlanner {
     /** A recovery downstream may change no measurement at the current value, so only another step can find it. */
     private boolean isRetryDue(long sinceMillis) {
         GoalController.Timing timing = controller.timing();
-        boolean soon = relief.metAway && current == home;
+        boolean soon = isBeyond(relief.metValue, current);
         long backoff = (long) ((soon ? RETRY_SHARE_SOON : RETRY_SHARE) * (sinceMillis - state.missedSinceMillis));
         long least = Math.max(soon ? 0 : timing.calmMillis(), 2 * timing.settleMillis());
         return seen.nowMillis() - sinceMillis >= Math.max(least, Math.min(timing.probeMillis(), backoff));

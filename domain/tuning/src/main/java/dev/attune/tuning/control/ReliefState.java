@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link GoalState} that compares other values of the key with the declared one. Not thread-safe. */
 final class ReliefState {
-    /** The result of the declared value since the goal was last met; null if it is unknown. */
+    /** The latest result of the declared value while the goal was missed; null if it is unknown. */
     @Nullable ValueResult atHome;
 
     /** The result of the value from which the steps in progress started; null without such steps. */
@@ -26,7 +26,7 @@ final class ReliefState {
     /** How often steps were undone since the goal was last met. */
     int failures;
 
-    /** When the declared value last turned out to be worse than the value that was left for it. */
+    /** When the declared value last turned out to be worse, or no value could have done better. */
     long comparedMillis;
 
     /** The time of the last tick, and since when the metric has got worse at every tick. */
@@ -45,15 +45,25 @@ final class ReliefState {
     /** The usual metric at the declared value while the goal is met; NaN if it is unknown. */
     double usual = Double.NaN;
 
-    /** Whether the goal was last met at another value than the declared one. */
-    boolean metAway;
+    /** The value at which the goal was last met; NaN if it is unknown. */
+    double metValue = Double.NaN;
+
+    /** Whether leaving the declared value has helped. */
+    boolean helped;
 
     /** The {@link ValueResult#drift} of the last tick. */
     double drift;
 
-    /** Forgets the comparisons, because the goal is met. */
-    void endIncident() {
-        atHome = null;
+    /**
+     * Notes that the goal is met at a value.
+     *
+     * @param away whether the key has another value than the declared one
+     * @param capacity whether the key is a capacity; what its declared value could carry still holds in the next incident
+     */
+    void endIncident(double value, boolean away, boolean capacity) {
+        if (!away || !capacity) atHome = null;
+        metValue = value;
+        helped = away;
         endSteps();
     }
 
@@ -84,7 +94,8 @@ final class ReliefState {
             missedMillis,
             recurrenceMillis
         }) out.varint(time);
-        out.varint(failures).bool(metAway);
+        out.varint(failures).bool(helped);
+        GoalState.writeNumber(out, metValue);
         GoalState.writeNumber(out, usual);
         GoalState.writeNumber(out, drift);
     }
@@ -103,7 +114,8 @@ final class ReliefState {
         missedMillis = in.varint();
         recurrenceMillis = in.varint();
         failures = in.varint(Integer.MAX_VALUE);
-        metAway = in.bool();
+        helped = in.bool();
+        metValue = GoalState.readNumber(in);
         usual = GoalState.readNumber(in);
         drift = GoalState.readNumber(in);
     }

@@ -81,12 +81,25 @@ final class ReturnPlanner {
                             >= controller.timing().calmMillis())
                 return new Choice(Choice.Kind.RETURN, home, "the goal is met with room to spare");
             factor = gap > PROBE_FACTOR ? StrictMath.sqrt(gap) : gap;
-        } else if (seen.nowMillis() - state.changedMillis
-                < LIMIT_PROBE_SHARE * (seen.nowMillis() - state.relief.homeMillis)) {
+        } else if (seen.nowMillis() - state.changedMillis < probePauseMillis()) {
             return MET;
         }
         double to = Math.min(home, controller.range().move(current, 1, factor));
         return new Choice(Choice.Kind.RETURN, to, "the goal is met with room to spare");
+    }
+
+    /** If the smallest step up has missed the goal, the pause is long enough to meet the goal on average. */
+    private double probePauseMillis() {
+        GoalController.Timing timing = controller.timing();
+        double next = controller.range().move(current, 1, LIMIT_PROBE_FACTOR);
+        double excess = state.observations.stream()
+                .filter(each -> each.value() == next && next == state.failedValue)
+                .mapToDouble(each -> controller.goal().excess(each.metric()))
+                .findAny()
+                .orElse(0);
+        return Math.max(
+                LIMIT_PROBE_SHARE * (seen.nowMillis() - state.relief.homeMillis),
+                Math.min(timing.calmMillis(), (1 + excess) * timing.settleMillis()));
     }
 
     private Choice followLoad(double load, boolean byUsage) {

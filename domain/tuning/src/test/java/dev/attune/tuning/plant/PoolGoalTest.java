@@ -89,6 +89,20 @@ class PoolGoalTest {
     }
 
     @Test
+    void afterTheDeclaredValueWasRestored_thePoolGrowsInSteps() {
+        Loop loop = new Loop(new PoolFleet(1, 3, 50), WITH_USAGE, "");
+        loop.run(10);
+        assertThat(loop.value).isGreaterThan(6);
+
+        loop.value = 3;
+        loop.fleet.instances.forEach(each -> each.pool = 3);
+        loop.changed.clear();
+        loop.run(3);
+
+        assertThat(loop.changed.get(0)).contains("from 3 to 6");
+    }
+
+    @Test
     void onlyWithReclaim_aPoolShrinksBelowItsDeclaredSize() {
         Loop plain = new Loop(new PoolFleet(2, 20, 10), WITH_USAGE, "");
         Loop reclaiming = new Loop(new PoolFleet(2, 20, 10), WITH_USAGE + ", reclaim: true", "");

@@ -18,6 +18,8 @@ record Scenario(
     private static final String POOL = "preset: connection-pool";
     private static final String REFUSALS =
             "key: k, goal: {metric: 'ratio(calls_seconds{status=\"429\"}, calls_seconds, 20s)', below: 5%";
+    private static final String HITS =
+            "key: k, goal: {metric: 'ratio(adapter_caffeine_hits_total, cache_lookups_total, 30s)', above: 90%, helps: higher}";
 
     /** The kinds of scenarios. */
     enum Kind {
@@ -34,8 +36,13 @@ record Scenario(
         RATE_LIMIT_WITHOUT_DIRECTION(false),
         BACKLOG_WITHOUT_DIRECTION(false),
         BACKLOG_PEAKS(true),
-        // The workers return to their declared number during the stall, so the backlog drains later.
-        BACKLOG_STALL(false);
+        BACKLOG_STALL(true),
+        // The backlog that builds up while the workers double drains slowly.
+        BACKLOG_OVERLOAD(false),
+        CACHE_GOAL_OUT_OF_REACH(true),
+        LOCK_AND_POOL_TOO_SMALL(true),
+        RATE_LIMIT_COLLAPSE(true),
+        RATE_LIMIT_IN_LARGE_STEPS(true);
 
         /** Whether the policy is expected to come near the best fixed value. */
         final boolean improves;
@@ -58,14 +65,14 @@ record Scenario(
             case SATURATION_AND_POOL_TOO_SMALL -> saturation(random, seed, between(random, 1.2, 1.8));
             case RATE_LIMIT -> rateLimit(random, seed, ", helps: lower}");
             case RATE_LIMIT_WITHOUT_DIRECTION -> rateLimit(random, seed, "}");
+            case LOCK_AND_POOL_TOO_SMALL -> lock(random, seed);
+            case RATE_LIMIT_COLLAPSE -> collapse(random, seed);
+            case RATE_LIMIT_IN_LARGE_STEPS -> smallLimit(random, seed);
             case BACKLOG, BACKLOG_PEAKS, BACKLOG_STALL, BACKLOG_WITHOUT_DIRECTION -> backlog(random, seed, kind);
+            case BACKLOG_OVERLOAD -> overload(random, seed);
+            case CACHE_GOAL_OUT_OF_REACH -> scannedCache(random, seed);
             case CACHE_PRESET -> cache(random, seed, "preset: cache-size");
-            case CACHE_GOAL ->
-                cache(
-                        random,
-                        seed,
-                        "key: k, goal: {metric: 'ratio(adapter_caffeine_hits_total, cache_lookups_total, 30s)',"
-                                + " above: 90%, helps: higher}");
+            case CACHE_GOAL -> cache(random, seed, HITS);
         };
     }
 
@@ -85,6 +92,14 @@ record Scenario(
         int end = (start + (int) between(random, 900, 1_800)) / 10 * 10;
         double capacity = usage * between(random, 0.2, 0.7);
         return pool(random, seed, second -> usage, second -> second >= start && second < end ? capacity : 100, end);
+    }
+
+    /** A table is locked for up to four minutes, after the pool has grown. */
+    private static Scenario lock(Noise random, long seed) {
+        double usage = between(random, 1.3, 2.5);
+        int start = (int) between(random, 600, 1_800);
+        int end = (start + (int) between(random, 80, 240)) / 10 * 10;
+        return pool(random, seed, second -> usage, second -> second >= start && second < end ? 0 : 100, end);
     }
 
     /** The usage and the database's capacity are multiples of the declared size. */
@@ -132,6 +147,74 @@ record Scenario(
                         usual));
     }
 
+    /** A partner declines a little, and soon afterwards to a small share of the limit, which may be below the envelope. */
+    private static Scenario collapse(Noise random, long seed) {
+        int limit = (int) between(random, 9, 100);
+        int start = (int) between(random, 300, 600);
+        double collapse = start + between(random, 30, 70);
+        int end = (start + (int) between(random, 600, 1_800)) / 10 * 10;
+        double first = limit * between(random, 0.75, 0.9);
+        double rest = limit * between(random, 0.03, 0.12);
+        return limiter(
+                seed, limit, end, second -> second < start || second >= end ? 2 * limit : second < collapse ? first : rest);
+    }
+
+    /** The limit is so small that one more call per second misses the goal by far. */
+    private static Scenario smallLimit(Noise random, long seed) {
+        int limit = (int) between(random, 8, 13);
+        int allowed = (int) between(random, 3, 7);
+        int end = (int) between(random, 1_800, 2_700) / 10 * 10;
+        return limiter(seed, limit, end, second -> second < 300 || second >= end ? 2 * limit : allowed);
+    }
+
+    private static Scenario limiter(long seed, int limit, int end, IntToDoubleFunction capacity) {
+        return new Scenario(
+                REFUSALS + ", helps: lower}",
+                limit,
+                limit / 9 + 1,
+                limit,
+                limit,
+                end,
+                () -> ServiceModel.rateLimit(new Noise(seed), 2 * limit, capacity, 0, 0));
+    }
+
+    /** After the workers have grown, the load exceeds for some minutes what the whole envelope can consume. */
+    private static Scenario overload(Noise random, long seed) {
+        int workers = (int) between(random, 2, 10);
+        int high = (int) (workers * between(random, 6, 14));
+        double perWorker = between(random, 0.5, 10);
+        double usual = workers * perWorker * between(random, 1.5, 3);
+        double peak = high * perWorker * between(random, 1.05, 1.3);
+        double start = between(random, 900, 1_500);
+        double end = start + between(random, 240, 600);
+        IntToDoubleFunction load = second -> second >= start && second < end ? peak : usual;
+        return new Scenario(
+                "key: k, goal: {metric: 'max(consumer_lag, 20s)', below: " + Math.round(10 * usual) + ", helps: higher}",
+                workers,
+                workers,
+                high,
+                high,
+                0,
+                () -> ServiceModel.backlog(new Noise(seed), load, perWorker, second -> 100 * peak));
+    }
+
+    /** After the cache has met its goal, a scan adds lookups that no size can serve. */
+    private static Scenario scannedCache(Noise random, long seed) {
+        int size = (int) between(random, 30, 1_000);
+        double keys = size * between(random, 3, 6);
+        int high = (int) (keys * between(random, 2, 12));
+        double start = between(random, 600, 1_200);
+        double scan = between(random, 0.2, 0.5);
+        return new Scenario(
+                HITS,
+                size,
+                size,
+                high,
+                high,
+                0,
+                () -> ServiceModel.cache(new Noise(seed), keys / 10, keys, 1, size, second -> second < start ? 0 : scan));
+    }
+
     private static Scenario backlog(Noise random, long seed, Kind kind) {
         String direction = kind == Kind.BACKLOG_WITHOUT_DIRECTION ? "}" : ", helps: higher}";
         int workers = (int) between(random, 2, 10);
@@ -167,7 +250,7 @@ record Scenario(
                 high,
                 high,
                 0,
-                () -> ServiceModel.cache(new Noise(seed), lookups, keys, exponent, size));
+                () -> ServiceModel.cache(new Noise(seed), lookups, keys, exponent, size, second -> 0));
     }
 
     /** Returns a load that rises at once or over up to ten minutes. */

@@ -17,6 +17,7 @@ import dev.attune.tuning.signal.SignalStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -25,15 +26,29 @@ import java.util.stream.IntStream;
  * @param ofDeclared the good responses as a share of those with the declared value
  * @param ofBest the good responses as a share of those with the best fixed value
  * @param recoverySeconds from the end of the incident until 30 seconds have 95% of the good responses of any fixed value
- * @param changes the second and the value of each change
  */
-record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, List<String> changes) {
+record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, List<Change> changes) {
+    /** The value that the key got at a second, and the evidence for it. */
+    record Change(int second, double value, Map<String, Double> evidence) {
+        @Override
+        public String toString() {
+            return second + "s:" + Setting.of(value).text();
+        }
+    }
+
     private static final long START_MILLIS = 1_700_000_400_000L;
     private static final int STEPS = Scenario.SECONDS / ServiceModel.STEP_SECONDS;
     private static final int FIXED_VALUES = 24;
 
+    /** Returns the decisions that changed the key. */
+    static List<Change> listChanges(Scenario scenario) {
+        List<Change> changes = new ArrayList<>();
+        runTuned(scenario, changes);
+        return changes;
+    }
+
     static ScenarioRun of(Scenario scenario) {
-        List<String> changes = new ArrayList<>();
+        List<Change> changes = new ArrayList<>();
         double[] tuned = runTuned(scenario, changes);
         double[] declared = runFixed(scenario, scenario.declared());
         List<double[]> fixed = new ArrayList<>(List.of(declared));
@@ -70,7 +85,7 @@ record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, Lis
                 .toArray();
     }
 
-    private static double[] runTuned(Scenario scenario, List<String> changes) {
+    private static double[] runTuned(Scenario scenario, List<Change> changes) {
         TuningPolicy policy = (TuningPolicy) PoolFleet.READER
                 .read("kind: TuningPolicy\nmetadata: {name: p, app: orders}\nspec: {envelope: [" + scenario.low() + ", "
                         + scenario.high() + "], " + scenario.spec() + "}")
@@ -110,7 +125,7 @@ record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, Lis
             memory = decision.after();
             if (!decision.applies()) continue;
             value = decision.guards().to();
-            changes.add(second + ServiceModel.STEP_SECONDS + "s:" + value.text());
+            changes.add(new Change(second + ServiceModel.STEP_SECONDS, value.number(), decision.proposal().evidence()));
         }
         return good;
     }

@@ -2,6 +2,7 @@ package dev.attune.tuning.plant;
 
 import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.SeriesId;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -37,7 +38,7 @@ interface ServiceModel {
 
     /**
      * Connection pools in front of one database, which slows down beyond its capacity. A response is good if it waits for less than
-     * a second.
+     * a second. At a capacity of 0, a lock blocks all connections.
      */
     static ServiceModel pool(
             Noise noise,
@@ -53,6 +54,11 @@ interface ServiceModel {
             double[] waited = new double[IDS.size()];
             double query = querySeconds;
             for (int second = from; second < from + STEP_SECONDS; second++) {
+                if (capacity.applyAsDouble(second) == 0) {
+                    Arrays.fill(active, size);
+                    Arrays.fill(queues, timeoutSeconds * load.applyAsDouble(second));
+                    continue;
+                }
                 double excess = (active[0] + active[1] + active[2]) / IDS.size() / capacity.applyAsDouble(second);
                 query = querySeconds * StrictMath.pow(Math.max(1, excess), 1.3);
                 double rate = load.applyAsDouble(second);
@@ -69,8 +75,10 @@ interface ServiceModel {
             }
             for (int i = 0; i < IDS.size(); i++) {
                 String id = IDS.get(i);
-                double wait = 1e-4 + waited[i] / Math.max(1, served[i]);
-                report.time("hikaricp_connections_acquire_seconds", id, Map.of(), wait, served[i]);
+                boolean locked = served[i] == 0;
+                double wait = locked ? timeoutSeconds : 1e-4 + waited[i] / Math.max(1, served[i]);
+                double requests = locked ? load.applyAsDouble(from) * STEP_SECONDS : served[i];
+                report.time("hikaricp_connections_acquire_seconds", id, Map.of(), wait, requests);
                 report.time("hikaricp_connections_usage_seconds", id, Map.of(), query, noise.poisson(served[i]));
                 report.gauge("hikaricp_connections_active", id, active[i]);
             }
@@ -120,12 +128,16 @@ interface ServiceModel {
         };
     }
 
-    /** Caches that fill with their misses. The hit ratio is a power of the cached share of the keys, and a hit is good. */
-    static ServiceModel cache(Noise noise, double lookups, double keys, double exponent, double startEntries) {
+    /**
+     * Caches that fill with their misses. The hit ratio is a power of the cached share of the keys, and a hit is good.
+     *
+     * @param scan the share of the lookups whose keys never recur
+     */
+    static ServiceModel cache(Noise noise, double lookups, double keys, double exponent, double startEntries, IntToDoubleFunction scan) {
         double[] entries = {startEntries};
         return (second, size, report) -> {
             double good = 0;
-            double ratio = StrictMath.pow(Math.min(1, entries[0] / keys), exponent);
+            double ratio = (1 - scan.applyAsDouble(second)) * StrictMath.pow(Math.min(1, entries[0] / keys), exponent);
             double added = lookups * STEP_SECONDS * (1 - ratio);
             double evicted = Math.max(0, entries[0] + added - size);
             entries[0] += added - evicted;

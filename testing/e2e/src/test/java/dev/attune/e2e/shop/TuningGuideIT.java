@@ -6,6 +6,7 @@ import dev.attune.e2e.manual.Page;
 import dev.attune.harness.junit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
@@ -34,6 +35,7 @@ final class TuningGuideIT {
         commands.addAll(guide.commands());
         for (Map.Entry<String, String> each : guide.files().entrySet())
             Files.writeString(directory.resolve(each.getKey()), each.getValue());
+        Files.writeString(directory.resolve("application.yaml"), "unread.rate: 45\n", StandardOpenOption.APPEND);
         try (ShopDeployment shop = new ShopDeployment(directory, 1_000)) {
             shop.start(Files.readString(directory.resolve("application.yaml")));
             tunePool(shop);
@@ -118,7 +120,7 @@ final class TuningGuideIT {
                 kind: TuningPolicy
                 metadata: {name: doubtful, app: shop}
                 spec:
-                  key: partner.rate
+                  key: unread.rate
                   steps: {when: 'last(adapter_hikari_mx) > 1 || logs("timed out", 1m) > 1', change: +2}
                 """;
         String file = "prod/shop/doubtful.policy";
@@ -126,14 +128,14 @@ final class TuningGuideIT {
                 .contains(
                         "multiplies the value by 3",
                         "timed out is not a log level",
-                        "no instance has confirmed that it applies partner.rate",
+                        "no instance has confirmed that it applies unread.rate",
                         "nearest names: adapter_hikari_max");
         assertThat(shop.cli()
                         .run(doubtful.replace("change: +2", "set: false"), "put", file)
                         .text())
-                .contains("partner.rate is a number, but the policy sets it to false");
+                .contains("unread.rate is a number, but the policy sets it to false");
         assertThat(shop.cli().run(doubtful + "  mode: auto\n", "put", file).text())
-                .contains("no instance applies partner.rate");
+                .contains("no instance applies unread.rate");
     }
 
     private static void switchOff(ShopDeployment shop) throws Exception {

@@ -195,9 +195,7 @@ final class DecisionWriter {
         PolicyState.Verifying watched = at.state().verifying();
         String result = Explanation.describeCheckedMove(decision);
         if (result.isEmpty() || watched == null || !watched.unguarded()) return;
-        double current = decision.tick().current().number();
-        double from = decision.proposal().evidence().getOrDefault(GoalStep.CHECKED_FROM, Double.NaN);
-        boolean undone = decision.applies() && (decision.guards().to().number() - current) * (from - current) > 0;
+        boolean undone = decision.applies() && decision.proposal().evidence().containsKey(GoalStep.UNDOES);
         List<Long> last = watched.decisions()
                 .subList(watched.decisions().size() - 1, watched.decisions().size());
         changes.note(transaction, last, undone ? OutcomeEntry.What.REVERTED : OutcomeEntry.What.KEPT, result, 0);

@@ -6,6 +6,7 @@ import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.KeyChange;
 import dev.attune.autopilot.tuning.state.LeaderTerm;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
+import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
@@ -124,6 +125,12 @@ final class DeclaredValueRestorer {
         ReleaseMetadata metadata =
                 new ReleaseMetadata(id.principal(), change.message(), now, ReleaseMetadata.ANY_BASE).byPolicy();
         PlannedWrites plan = services.pipeline().prepare(new Batch(List.of(change.item()), metadata, Clearance.FULL));
+        OutcomeEntry outcome = new OutcomeEntry(
+                OutcomeEntry.What.REVERTED,
+                now,
+                id.principal(),
+                change.reason(),
+                plan.moves().get(0).after());
         TransactionBuilder transaction = new TransactionBuilder()
                 .when(leadership.fence())
                 .when(snapshot.unchanged(TuneKeys.state(id)))
@@ -134,6 +141,7 @@ final class DeclaredValueRestorer {
                         services.reads(), file, change.key(), change.from(), List.of(change.to())))
                 .write(services.audit()
                         .record(id.principal(), "tune.revert", file + " " + change.key(), change.message()))
+                .put(TuneKeys.outcome(id, state.number(), outcome.what()), outcome.encode())
                 .put(
                         TuneKeys.state(id),
                         state.expecting(change.to())

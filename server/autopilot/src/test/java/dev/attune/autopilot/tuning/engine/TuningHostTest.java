@@ -559,6 +559,10 @@ class TuningHostTest {
         assertThat(bed.value()).isEqualTo(expected);
         assertThat(bed.read().release().number()).isEqualTo(expected.equals("256") ? 3 : 2);
         assertThat(bed.newest(TuningFixture.QUEUE).said().sentence()).doesNotContain("set by hand");
+        assertThat(bed.views.decisions(TuningFixture.QUEUE, 0, 100, true).stream()
+                        .flatMap(each -> each.outcomes().stream())
+                        .filter(each -> each.sentence().contains("from 128 to the declared value 256")))
+                .hasSize(expected.equals("256") ? 1 : 0);
     }
 
     @Test

@@ -180,8 +180,11 @@ final class ReliefPlanner {
     }
 
     private Choice giveUp(String why) {
-        if (!isBeyond(current, home) || beatsHome() || mustStayAway() || isBrief() || !isRetryDue(relief.comparedMillis))
-            return Choice.lost(why);
+        if (!isBeyond(current, home)
+                || beatsHome()
+                || mustStayAway()
+                || isBrief()
+                || !isRetryDue(relief.comparedMillis)) return Choice.lost(why);
         state.undoTo = home;
         state.endFutileMoves();
         relief.left = here;

@@ -22,6 +22,7 @@ final class ReturnPlanner {
     /** A lowered limit is probed after this share of the time since it left the declared value. */
     private static final double LIMIT_PROBE_SHARE = 1 / 30.0;
 
+    private static final double PAUSE_MARGIN = 1.5;
     private static final int HOLD_CALM_TIMES = 3;
     private static final int FAILURE_HOLD_TIMES = 4;
     private static final Choice MET = Choice.stay("the goal is met");
@@ -92,14 +93,14 @@ final class ReturnPlanner {
     private double probePauseMillis() {
         GoalController.Timing timing = controller.timing();
         double next = controller.range().move(current, 1, LIMIT_PROBE_FACTOR);
-        double excess = state.observations.stream()
+        double settleTimes = state.observations.stream()
                 .filter(each -> each.value() == next && next == state.failedValue)
-                .mapToDouble(each -> controller.goal().excess(each.metric()))
+                .mapToDouble(each -> (1 + controller.goal().excess(each.metric())) * PAUSE_MARGIN)
                 .findAny()
                 .orElse(0);
         return Math.max(
                 LIMIT_PROBE_SHARE * (seen.nowMillis() - state.relief.homeMillis),
-                Math.min(timing.calmMillis(), (1 + excess) * timing.settleMillis()));
+                Math.min((double) timing.calmMillis(), settleTimes * timing.settleMillis()));
     }
 
     private Choice followLoad(double load, boolean byUsage) {

@@ -77,7 +77,8 @@ public final class Explanation {
             double percent = (to.number() - from.number()) / Math.abs(from.number()) * 100;
             text += " (" + (percent > 0 ? "+" : "") + number(percent) + " %)";
         }
-        if (!decision.guards().clamped().isEmpty() && !to.sameAs(decision.proposal().to()))
+        if (!decision.guards().clamped().isEmpty()
+                && !to.sameAs(decision.proposal().to()))
             text += " instead of " + decision.proposal().to().text() + " ("
                     + decision.guards().clamped() + ")";
         return text;

@@ -209,8 +209,7 @@ public record TuningPolicy(
         Goal goal = method.goal();
         boolean limit = prior != null && prior.gain() * goal.wantedChange(goal.value()) < 0;
         boolean setPoint = method.helps() == 0 && (limit || goal.direction() == Goal.Direction.TRACK);
-        boolean share = goal.value() < 1
-                && Expression.calls(method.metric().text(), "ratio");
+        boolean share = goal.value() < 1 && Expression.calls(method.metric().text(), "ratio");
         return new KeyDirection(method.helps(), method.reclaims() || setPoint, share);
     }
 

@@ -156,7 +156,10 @@ record Scenario(
         double first = limit * between(random, 0.75, 0.9);
         double rest = limit * between(random, 0.03, 0.12);
         return limiter(
-                seed, limit, end, second -> second < start || second >= end ? 2 * limit : second < collapse ? first : rest);
+                seed,
+                limit,
+                end,
+                second -> second < start || second >= end ? 2 * limit : second < collapse ? first : rest);
     }
 
     /** The limit is so small that one more call per second misses the goal by far. */
@@ -189,7 +192,8 @@ record Scenario(
         double end = start + between(random, 240, 600);
         IntToDoubleFunction load = second -> second >= start && second < end ? peak : usual;
         return new Scenario(
-                "key: k, goal: {metric: 'max(consumer_lag, 20s)', below: " + Math.round(10 * usual) + ", helps: higher}",
+                "key: k, goal: {metric: 'max(consumer_lag, 20s)', below: " + Math.round(10 * usual)
+                        + ", helps: higher}",
                 workers,
                 workers,
                 high,
@@ -212,7 +216,8 @@ record Scenario(
                 high,
                 high,
                 0,
-                () -> ServiceModel.cache(new Noise(seed), keys / 10, keys, 1, size, second -> second < start ? 0 : scan));
+                () -> ServiceModel.cache(
+                        new Noise(seed), keys / 10, keys, 1, size, second -> second < start ? 0 : scan));
     }
 
     private static Scenario backlog(Noise random, long seed, Kind kind) {

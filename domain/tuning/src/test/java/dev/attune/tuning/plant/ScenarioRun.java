@@ -125,7 +125,10 @@ record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, Lis
             memory = decision.after();
             if (!decision.applies()) continue;
             value = decision.guards().to();
-            changes.add(new Change(second + ServiceModel.STEP_SECONDS, value.number(), decision.proposal().evidence()));
+            changes.add(new Change(
+                    second + ServiceModel.STEP_SECONDS,
+                    value.number(),
+                    decision.proposal().evidence()));
         }
         return good;
     }

@@ -133,7 +133,8 @@ interface ServiceModel {
      *
      * @param scan the share of the lookups whose keys never recur
      */
-    static ServiceModel cache(Noise noise, double lookups, double keys, double exponent, double startEntries, IntToDoubleFunction scan) {
+    static ServiceModel cache(
+            Noise noise, double lookups, double keys, double exponent, double startEntries, IntToDoubleFunction scan) {
         double[] entries = {startEntries};
         return (second, size, report) -> {
             double good = 0;

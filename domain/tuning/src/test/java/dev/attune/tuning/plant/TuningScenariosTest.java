@@ -51,7 +51,8 @@ class TuningScenariosTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BACKLOG_OVERLOAD", "CACHE_GOAL_OUT_OF_REACH", "LOCK_AND_POOL_TOO_SMALL", "RATE_LIMIT_COLLAPSE"})
+    @EnumSource(
+            names = {"BACKLOG_OVERLOAD", "CACHE_GOAL_OUT_OF_REACH", "LOCK_AND_POOL_TOO_SMALL", "RATE_LIMIT_COLLAPSE"})
     void aValueThatHelps_isNotGivenUp_whileTheGoalIsOutOfReach(Scenario.Kind kind) {
         for (int seed = 0; seed < SEEDS; seed++) {
             Scenario scenario = Scenario.of(kind, seed);
@@ -80,7 +81,8 @@ class TuningScenariosTest {
             }
 
             assertThat(1 - accepted / sent).as("seed %d: %s", seed, changes).isLessThan(0.05);
-            assertThat(changes).as("a probe undoes no step").noneMatch(each -> each.evidence().containsKey(GoalStep.UNDOES));
+            assertThat(changes).as("a probe undoes no step").noneMatch(each -> each.evidence()
+                    .containsKey(GoalStep.UNDOES));
         }
     }
 

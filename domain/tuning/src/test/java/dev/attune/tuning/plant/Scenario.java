@@ -96,10 +96,10 @@ record Scenario(
 
     /** A table is locked for up to four minutes, after the pool has grown. */
     private static Scenario lock(Noise random, long seed) {
-        double usage = between(random, 1.3, 2.5);
-        int start = (int) between(random, 600, 1_800);
+        IntToDoubleFunction usage = rise(random, between(random, 0.4, 0.8), between(random, 1.3, 2.5));
+        int start = (int) between(random, 1_500, 2_400);
         int end = (start + (int) between(random, 80, 240)) / 10 * 10;
-        return pool(random, seed, second -> usage, second -> second >= start && second < end ? 0 : 100, end);
+        return pool(random, seed, usage, second -> second >= start && second < end ? 0 : 100, end);
     }
 
     /** The usage and the database's capacity are multiples of the declared size. */

@@ -54,7 +54,9 @@ public final class MaskedSecrets {
         if (keys == null)
             return mayHaveSecrets(file) && TextFile.shown(file.text()).contains(MASK);
         if (file.layers().isEmpty()) return hasMask(keys);
-        return file.layers().stream().anyMatch(layer -> hasMask(layer.replaced()));
+        // Every update calls this for each file of each instance, so it avoids streams.
+        for (FileLayer layer : file.layers()) if (hasMask(layer.replaced())) return true;
+        return false;
     }
 
     /** Returns whether the file may contain a secret, either masked or in plaintext. A result of false is certain. */
@@ -76,7 +78,8 @@ public final class MaskedSecrets {
     }
 
     private static boolean hasMask(Map<String, String> values) {
-        return values.values().stream().anyMatch(value -> value.contains(MASK));
+        for (String value : values.values()) if (value.contains(MASK)) return true;
+        return false;
     }
 
     private static String locate(FileContent file) {

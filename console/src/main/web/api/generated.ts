@@ -1561,7 +1561,7 @@ export interface components {
             /** Format: int32 */
             approvals: number;
             applications: string[];
-            applicationApprovals: {
+            applicationApprovals?: {
                 [key: string]: number;
             };
         };

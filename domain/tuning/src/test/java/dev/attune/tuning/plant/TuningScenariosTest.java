@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Compares policies with fixed values, and prints a row of the table in benchmarks.md. {@code -Dattune.seeds} sets the runs. */
 @Tag("full")
 class TuningScenariosTest {
-    private static final int SEEDS = Integer.getInteger("attune.seeds", 3);
+    private static final int SEEDS = Integer.getInteger("attune.seeds", 20);
 
     /** The declared limit is the best one here, and holding the goal costs the calls until a probe finds the recovery. */
     private static final Set<Scenario.Kind> REFUSALS_ARE_FREE =

@@ -65,7 +65,8 @@ final class ApplyTest extends SharedNodeFixture {
         ok("settings env large-copy --approvals 1");
         ok(author, "promote large large-copy --yes");
         String promotion = changes("large-copy", "REVIEW").get(0);
-        ok("change approve large-copy " + promotion);
+        // The administrator wrote one of the promoted releases.
+        ok(node.as("large-reviewer", "publisher"), "change approve large-copy " + promotion);
         assertThat(ok(author, "promote large large-copy --yes")).contains("released as change " + promotion);
         assertThat(changes("large-copy", "RELEASED")).hasSize(1);
         assertThat(ok("get large-copy/orders/f519.yaml")).isEqualTo("k519: 2\n");

@@ -77,7 +77,8 @@ final class ParsingLoadIT {
                         "a: &a [" + "{},".repeat(400) + "{}]\n" + "k".repeat(900) + ": [" + "*a,".repeat(500) + "1]",
                 "tag.yaml", "a: !" + name + " [" + "1,".repeat(8_000) + "1]",
                 "prefix.yaml", "...\n%TAG ! !" + name + "\n---\na: [" + "!t 1,".repeat(8_000) + "1]"));
-        try (ServerCluster cluster = prepare()) {
+        // Level 3 refuses unknown tags, so those files would never be stored and compared.
+        try (ServerCluster cluster = prepare().withArguments("--compatibility-level", "2")) {
             RestClient api = start(cluster, "256m");
             for (Map.Entry<String, String> each : files.entrySet()) {
                 String file = "/apps/orders/files/" + each.getKey();

@@ -195,6 +195,14 @@ final class Browser implements AutoCloseable {
         confirm("Release to");
     }
 
+    /** Releases the open draft as a rollout, whose page then opens. */
+    void releaseAtomically() {
+        click("Review and release");
+        click("Advanced");
+        click("Atomic");
+        confirm("Release to");
+    }
+
     void fill(String label, String text) {
         front().getByLabel(startingWith(label))
                 .and(page.locator("input, textarea"))

@@ -194,7 +194,7 @@ class ConsoleBenchmark extends ConsoleFixture {
             browser.write("2");
             browser.press("Enter");
             browser.sees("Affects 10,000 instances");
-            browser.release();
+            browser.releaseAtomically();
             await().pollInSameThread().atMost(Duration.ofMinutes(2)).until(() -> browser.text()
                     .contains("Applied 10,000"));
 

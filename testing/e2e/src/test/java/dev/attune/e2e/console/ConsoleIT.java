@@ -84,7 +84,7 @@ class ConsoleIT extends ConsoleFixture {
 
         browser.release();
 
-        browser.sees("Applied 3");
+        browser.sees("Released.");
         assertThat(browser.clicks()).isLessThanOrEqualTo(4);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> INSTANCES.stream().allMatch(each -> size(each).equals("16")));
@@ -104,9 +104,11 @@ class ConsoleIT extends ConsoleFixture {
         browser.write("pool full");
         browser.press("Control+Enter");
 
-        browser.sees("Applied 3");
-        browser.sees("pool full Completed");
+        browser.sees("Released.");
         assertThat(browser.clicks()).isLessThanOrEqualTo(4);
+        assertThat(INSTANCES).allMatch(each -> size(each).equals("17"));
+        browser.click("History");
+        browser.sees("pool full");
     }
 
     @Test
@@ -332,7 +334,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.click("Copy 3 keys to prod");
         browser.confirm("Release to prod");
 
-        browser.sees("Applied 3");
+        browser.sees("Released.");
         assertThat(browser.clicks()).isLessThanOrEqualTo(7);
         assertThat(INSTANCES)
                 .allMatch(each -> each.getString("http.timeout", "").equals("9s"));
@@ -410,7 +412,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.enter(server.token());
         browser.release();
 
-        browser.sees("Applied 3");
+        browser.sees("Released.");
         assertThat(INSTANCES).allMatch(each -> size(each).equals("19"));
     }
 
@@ -425,7 +427,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.click("Merge");
         browser.release();
 
-        browser.sees("Applied 3");
+        browser.sees("Released.");
         assertThat(INSTANCES)
                 .allMatch(each -> each.getString("http.timeout", "").equals("5s"));
         assertThat(INSTANCES).allMatch(each -> size(each).equals("18"));

@@ -93,7 +93,7 @@ class ConsoleLimitsIT extends ConsoleFixture {
             browser.write("2");
             browser.press("Enter");
             browser.sees("Affects 1,000 instances");
-            browser.release();
+            browser.releaseAtomically();
             browser.sees("Applied 1,000");
             browser.holds("document.querySelector('.grid') !== null");
             assertThat(browser.run("document.querySelectorAll('*').length").asInt())

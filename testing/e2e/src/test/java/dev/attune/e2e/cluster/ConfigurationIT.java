@@ -73,7 +73,8 @@ class ConfigurationIT {
         assertThat(ok("", "effective", "prod/orders"))
                 .contains("db://db")
                 .contains("prod/shared/default/common.yaml@1")
-                .contains("s3cret");
+                .doesNotContain("s3cret");
+        assertThat(ok("", "effective", "prod/orders", "--reveal")).contains("s3cret");
         assertThat(ok("", "get", "prod/orders/app.yaml"))
                 .contains("{sealed:1.k1.orders~")
                 .doesNotContain("s3cret");

@@ -26,13 +26,13 @@ final class FileUsage {
         try {
             for (String line : readReport(command, directory)) {
                 String[] fields = line.split("\t", 2);
-                if (!fields[0].startsWith("/")) continue;
+                if (!isAbsolutePath(fields[0])) continue;
                 overrides.merge(
                         toRealPath(Path.of(fields[0])),
                         fields.length == 1 ? "" : fields[1],
                         (one, other) -> one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other);
             }
-        } catch (IOException | InvalidPathException e) {
+        } catch (IOException e) {
             unread = "written, but the agent cannot list the files that " + program + " reads";
         }
         Map<String, ProgramEffect> effects = new HashMap<>();
@@ -54,6 +54,15 @@ final class FileUsage {
                     .toList();
         } finally {
             Files.deleteIfExists(report);
+        }
+    }
+
+    /** In an ASCII locale, some names are invalid, such as one in Debian's folder of CA certificates. */
+    private static boolean isAbsolutePath(String text) {
+        try {
+            return Path.of(text).isAbsolute();
+        } catch (InvalidPathException e) {
+            return false;
         }
     }
 

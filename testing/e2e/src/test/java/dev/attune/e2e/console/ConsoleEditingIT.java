@@ -453,7 +453,8 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("New overlay");
         browser.fill("Overlay", "east");
         browser.confirm("Open editor");
-        setValue("pool", "20");
+        browser.sees("shared/db.yaml");
+        addKey("pool", "20");
         browser.release();
         browser.sees("Released.");
 
@@ -480,7 +481,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.confirm("Release to " + environment);
         String applications = "envs/" + environment + "/apps/";
         awaitContent(applications + "shop/files/a.yaml", "attune.import: shared/db.yaml\r\n");
-        awaitContent(applications + "shop/files/a.yaml?cluster=east", "pool: 20");
+        awaitContent(applications + "shop/files/a.yaml?cluster=east", "attune.import: shared/db.yaml\r\npool: 20\r\n");
         awaitContent(applications + "shared/files/db.yaml?secrets=reveal&key=password", "s3cret");
         assertThat(api("GET", applications + "shared/files/db.yaml/settings", "")
                         .path("tags"))

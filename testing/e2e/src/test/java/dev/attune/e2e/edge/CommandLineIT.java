@@ -193,6 +193,7 @@ final class CommandLineIT {
     @Test
     void exec_signalsItsProgramInsteadAndEndsWithItsCode() throws Exception {
         Path trail = Files.createFile(directory.resolve("signal.txt"));
+        Path stop = directory.resolve("signal.stop");
         attune.runOrFail("put", "prod/signal/application.properties", "--text", "greeting=hello");
         RunningProcess exec = attune.start(
                 "exec",
@@ -205,14 +206,17 @@ final class CommandLineIT {
                 "--",
                 "sh",
                 "-c",
-                "trap 'echo told >> " + trail + "; exit 7' USR1; echo ready >> " + trail
-                        + "; while :; do sleep 0.1; done");
+                "trap 'echo told >> " + trail + "' USR1; echo ready >> " + trail + "; until [ -e " + stop
+                        + " ]; do sleep 0.1; done; exit 7");
         try (exec) {
             await("the program started").atMost(TIMEOUT).until(() -> Files.readString(trail)
                     .contains("ready"));
 
             attune.runOrFail(
                     "put", "prod/signal/application.properties", "--text", "greeting=hi", "--strategy", "immediate");
+            await("the signal").atMost(TIMEOUT).until(() -> Files.readString(trail)
+                    .contains("told"));
+            Files.createFile(stop);
 
             assertThat(exec.awaitExit(TIMEOUT)).isEqualTo(7);
             assertThat(Files.readString(trail)).isEqualTo("ready\ntold\n");

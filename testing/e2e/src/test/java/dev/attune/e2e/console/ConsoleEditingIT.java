@@ -461,7 +461,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("Applications");
         browser.click("More actions");
         browser.click("Clone environment");
-        releaseCopyTo("copy");
+        releaseCopyTo("copy", "");
         browser.click("Applications");
         browser.click("Import files");
         browser.page()
@@ -469,10 +469,11 @@ class ConsoleEditingIT extends ConsoleFixture {
                 .setInputFiles(
                         new FilePayload("origin.ZIP", "application/zip", download("envs/origin/export?settings=true")));
         browser.sees("3 files · shared · shop");
-        releaseCopyTo("unzipped");
+        browser.click("Also copy the values of secrets");
+        releaseCopyTo("unzipped", "s3cret");
     }
 
-    private void releaseCopyTo(String environment) throws Exception {
+    private void releaseCopyTo(String environment, String password) throws Exception {
         browser.fill("Environment", environment);
         browser.click("Review");
         browser.sees("Review changes in " + environment);
@@ -482,7 +483,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         String applications = "envs/" + environment + "/apps/";
         awaitContent(applications + "shop/files/a.yaml", "attune.import: shared/db.yaml\r\n");
         awaitContent(applications + "shop/files/a.yaml?cluster=east", "attune.import: shared/db.yaml\r\npool: 20\r\n");
-        awaitContent(applications + "shared/files/db.yaml?secrets=reveal&key=password", "s3cret");
+        awaitContent(applications + "shared/files/db.yaml?secrets=reveal&key=password", password);
         assertThat(api("GET", applications + "shared/files/db.yaml/settings", "")
                         .path("tags"))
                 .hasSize(2);

@@ -6,13 +6,20 @@ import dev.attune.cli.command.support.ArgumentErrors;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.GlobalOptions;
 import dev.attune.cli.command.support.HelpLayout;
+import dev.attune.cli.command.support.NameAdvisor;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Terminal;
 import dev.attune.model.AttuneException;
 import dev.attune.model.text.UrlCredentials;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine;
@@ -61,8 +68,9 @@ public final class AttuneCli {
             return ExitCode.USAGE.number();
         }
         var options = new GlobalOptions();
-        CommandLine commands = CommandTree.createFor(
-                arguments, new CommandContext(options, terminal, environment, workingDirectory), options);
+        var context = new CommandContext(options, terminal, environment, workingDirectory);
+        CommandLine commands = CommandTree.createFor(arguments, context, options);
+        commands.setExecutionStrategy(new NameAdvisor(context));
         CommandLine globalOptions = commands.getSubcommands().get(HelpLayout.GLOBAL_OPTIONS);
         if (globalOptions != null) globalOptions.getCommandSpec().usageMessage().footer(describeOriginsAndExitCodes());
         configure(commands, terminal);
@@ -111,7 +119,7 @@ public final class AttuneCli {
             exit = ExitCode.FAILED;
             code = "FAILED";
         }
-        String message = failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
+        String message = describe(failure);
         if (isJson(parsed)) {
             terminal.err()
                     .println(CliJson.line(
@@ -125,6 +133,18 @@ public final class AttuneCli {
             terminal.say(trace.toString());
         }
         return exit.number();
+    }
+
+    /** Java's message for a common file error is only the path. */
+    private static String describe(Throwable failure) {
+        if (failure instanceof UncheckedIOException && failure.getCause() != null) return describe(failure.getCause());
+        if (failure instanceof FileSystemException file && file.getReason() == null) {
+            if (file instanceof FileAlreadyExistsException) return file.getMessage() + ": already exists";
+            if (file instanceof NoSuchFileException) return file.getMessage() + ": no such file or directory";
+            if (file instanceof AccessDeniedException) return file.getMessage() + ": permission denied";
+            if (file instanceof NotDirectoryException) return file.getMessage() + ": not a directory";
+        }
+        return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }
 
     private static boolean isJson(ParseResult parsed) {

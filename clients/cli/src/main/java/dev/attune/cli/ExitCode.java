@@ -3,18 +3,18 @@ package dev.attune.cli;
 import dev.attune.cli.command.transfer.ApplyCommand;
 import dev.attune.model.ErrorCode;
 
-/** How the command ends, for scripts. The numbers are part of its interface and never change their meaning. */
+/** The exit codes of the command. The numbers are part of its interface and never change their meaning. */
 public enum ExitCode {
-    OK(0, "done"),
+    OK(0, "success"),
     FAILED(1, "any other failure"),
-    USAGE(2, "the command line or an input is wrong"),
+    USAGE(2, "invalid arguments or input"),
     NOT_FOUND(3, "no such file, key, release or member"),
-    CONFLICT(4, "somebody else changed it first, or it exists already"),
-    UNAVAILABLE(5, "no node answered, or the cluster has no majority; nothing was done"),
-    DENIED(6, "the token is missing or not valid, or lacks a right"),
-    UNKNOWN_OUTCOME(7, "the change may or may not have happened; check before you repeat it"),
+    CONFLICT(4, "the target was modified concurrently, or already exists"),
+    UNAVAILABLE(5, "no node responded, or the cluster has no majority; nothing was changed"),
+    DENIED(6, "the token is missing or invalid, or lacks a permission"),
+    UNKNOWN_OUTCOME(7, "the change may or may not have been applied; check before you retry"),
     ABORTED(8, "the rollout was aborted; no instance used its releases"),
-    ROLLED_BACK(9, "the rollout was rolled back; the earlier releases are in use"),
+    ROLLED_BACK(9, "the rollout was rolled back; the previous releases are active"),
     DRIFT(ApplyCommand.DRIFT, "the environment differs from its source, or a change is waiting"),
     INTERRUPTED(130, "stopped by Ctrl-C"),
     /** The launcher has the JVM kill itself with SIGKILL. */
@@ -28,7 +28,7 @@ public enum ExitCode {
         this.meaning = meaning;
     }
 
-    /** What a failure with this code ends the command with. */
+    /** Returns the exit code for a failure. */
     public static ExitCode of(ErrorCode code) {
         return switch (code) {
             case INVALID_ARGUMENT, TOO_LARGE -> USAGE;

@@ -29,6 +29,9 @@ final class ArgumentsTest {
         assertThat(refused("gte", "prod/orders/app.yaml"))
                 .isEqualTo("attune: unknown command 'gte'; did you mean get?\nRun 'attune --help' for help.\n");
         assertThat(refused("change", "aprove")).contains("did you mean approve?", "'attune change --help'");
+        assertThat(refused("ls")).contains("did you mean list?");
+        assertThat(refused("rm", "a/b/c")).contains("did you mean file delete?");
+        assertThat(refused("put", "a/b/c", "app.yaml")).contains("did you mean -f app.yaml?");
         assertThat(refused("xyzzy")).doesNotContain("did you mean");
     }
 

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command against a server of the JDK that answers what the test says. */
@@ -36,6 +37,9 @@ final class AttuneCliTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final Map<String, String> environment = new HashMap<>();
+
+    private volatile int level = 3;
+    private volatile boolean recordsNameLookups;
 
     @TempDir
     Path folder = Path.of("");
@@ -157,14 +161,13 @@ final class AttuneCliTest {
                         "POST /api/v1/envs/prod/apps/orders/files/app.yaml/gray/canary/promote?cluster=default",
                         "POST /api/v1/envs/prod/changes/c1/submit",
                         "POST /api/v1/envs/prod/changes/c1/rollback?message=why",
-                        "GET /api/v1/cluster/level",
                         "GET /api/v1/envs/prod/apps/orders/effective?cluster=default&dataCentre=&instance=anonymous"
-                                + "&ip=&labels=zone%3Da",
+                                + "&ip=&labels=zone%3Da&secrets=mask",
                         "GET /api/v1/envs/prod/settings",
                         "PUT /api/v1/envs/prod/settings");
         assertThat(seen.get(0).body()).isEqualTo("8");
         assertThat(seen.get(2).body()).contains("\"text\":\"v: 2\"").contains("\"percent\":10.0");
-        assertThat(seen.get(9).body()).contains("\"approvals\":2");
+        assertThat(seen.get(8).body()).contains("\"approvals\":2");
     }
 
     @Test
@@ -212,6 +215,58 @@ final class AttuneCliTest {
     }
 
     @Test
+    void set_takesAPair_unlessTheValueIsGivenInAnotherWay() {
+        answer(200, RELEASE);
+
+        assertThat(run("", "set", "e/a/f.yaml", "url=http://x?a=b")).isZero();
+        assertThat(run("", "set", "e/a/f.yaml", "m[a=b].c=")).isZero();
+        assertThat(run("", "set", "e/a/f.yaml", "a=b", "1")).isZero();
+        assertThat(run("", "set", "e/a/f.yaml", "a=1", "b=2")).isEqualTo(ExitCode.USAGE.number());
+        level = 2;
+        assertThat(run("", "set", "e/a/f.yaml", "a=1", "b=2")).isZero();
+
+        assertThat(seen.stream().map(each -> each.call().replaceAll(".*/keys/|\\?.*", "") + " " + each.body()))
+                .containsExactly("url http://x?a=b", "m%5Ba%3Db%5D.c ", "a%3Db 1", "a%3D1 b=2");
+        assertThat(err()).contains("warning: set takes one KEY=VALUE");
+    }
+
+    @Test
+    void textBelowLevel3_staysAsScriptsKnowIt() {
+        answer(200, "{\"id\":\"c1\",\"state\":\"REVIEW\",\"approvals\":2}");
+        run("", "change", "submit", "prod", "c1");
+        run("", "environment", "settings", "prod");
+        assertThat(out())
+                .contains("change c1 is pending approval")
+                .containsPattern("approvals +2\n")
+                .containsPattern("strategy +checked\n");
+
+        out.reset();
+        level = 2;
+        run("", "change", "submit", "prod", "c1");
+        run("", "environment", "settings", "prod");
+        assertThat(out()).contains("change c1 is REVIEW", "\"approvals\" : 2");
+    }
+
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void tokenInAPipe_servesAllRequestsOfACommand() throws Exception {
+        answer(200, RELEASE);
+        Path pipe = folder.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        Process writer = new ProcessBuilder("sh", "-c", "echo piped > \"$1\"", "sh", pipe.toString()).start();
+
+        try {
+            assertThat(run("x=1", "put", "e/a/f.properties", "--token-file", pipe.toString()))
+                    .isZero();
+        } finally {
+            writer.destroy();
+        }
+
+        assertThat(seen.get(0).headers()).containsEntry("Authorization", "Bearer piped");
+    }
+
+    @Test
     void jsonOutput_isTheAnswerItself() {
         answer(200, RELEASE);
 
@@ -227,7 +282,7 @@ final class AttuneCliTest {
         answer(409, "{\"code\":\"CONFLICT\",\"detail\":\"release 4 is current\",\"next\":\"Read it.\"}");
 
         assertThat(run("x=1", "put", "e/a/f.properties")).isEqualTo(ExitCode.CONFLICT.number());
-        assertThat(err()).contains("release 4 is current. Read it.");
+        assertThat(err()).isEqualTo("attune: release 4 is current\n");
     }
 
     @Test
@@ -264,7 +319,8 @@ final class AttuneCliTest {
 
     @Test
     void list_goesFromEnvironmentsToFiles() {
-        answer(200, "{\"environments\":[\"prod\"],\"applications\":[\"orders\"],\"files\":[]}");
+        recordsNameLookups = true;
+        answer(200, "{\"environments\":[\"prod\"],\"applications\":[\"orders\"],\"files\":[{\"file\":\"f\"}]}");
 
         assertThat(run("", "list")).isZero();
         assertThat(run("", "list", "prod")).isZero();
@@ -376,6 +432,9 @@ final class AttuneCliTest {
                         Files.getPosixFilePermissions(folder.resolve("ci-token"))))
                 .isEqualTo("rw-------");
         assertThat(out()).doesNotContain("attune_x");
+        assertThat(run("", "token", "create", "ci", "--role", "reader", "--to", "ci-token"))
+                .isEqualTo(1);
+        assertThat(err()).contains("ci-token: already exists");
     }
 
     @Test
@@ -478,8 +537,15 @@ final class AttuneCliTest {
                 var headers = new HashMap<String, String>();
                 exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.get(0)));
                 String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-                seen.add(new Seen(exchange.getRequestMethod() + " " + exchange.getRequestURI(), body, headers));
-                answer.to(exchange);
+                String call = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+                if (call.equals("GET /api/v1/cluster/level")) {
+                    reply(exchange, 200, "{\"level\":" + level + "}");
+                } else if (call.matches("GET /api/v1/envs(/[^/]+/apps/[^/]+)?") && !recordsNameLookups) {
+                    reply(exchange, 200, "{}");
+                } else {
+                    seen.add(new Seen(call, body, headers));
+                    answer.to(exchange);
+                }
             });
             started.start();
             return started;

@@ -78,7 +78,7 @@ public final class AnswerBody extends InputStream {
     private Arrival await() throws IOException {
         try {
             Arrival arrival = arrivals.poll(silenceMax.toNanos(), TimeUnit.NANOSECONDS);
-            if (arrival == null) throw new HttpTimeoutException("the answer stopped halfway");
+            if (arrival == null) throw new HttpTimeoutException("the response is incomplete");
             return arrival;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

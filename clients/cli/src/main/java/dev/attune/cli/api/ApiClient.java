@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final int BULK_TIMEOUT_FACTOR = 9;
+    private static final String CHECK_OUTCOME = "Check whether the change was applied before you retry.";
     private static final long PAUSE_MILLIS = 100;
     private static final int PROBLEM_BYTES_MAX = 64 * 1024;
 
@@ -49,6 +50,7 @@ public final class ApiClient {
     private int endpoint;
     private String delivery = "";
     private boolean unchecked;
+    private boolean retries = true;
 
     /** A client for this connection. */
     public ApiClient(Connection connection) {
@@ -66,6 +68,12 @@ public final class ApiClient {
         else if (connection.endpoints().stream().allMatch(each -> "http".equals(each.getScheme())))
             NoTls.configure(client);
         this.http = client.build();
+    }
+
+    /** Makes this client try each endpoint only once, for requests that a command can do without. */
+    public ApiClient withoutRetries() {
+        retries = false;
+        return this;
     }
 
     private static SSLContext trust(Path authority) {
@@ -99,7 +107,7 @@ public final class ApiClient {
         } catch (IllegalArgumentException e) {
             throw new AttuneException(
                     ErrorCode.INTERNAL,
-                    base().toString() + request.path() + " did not answer with JSON; is it the address of Attune?",
+                    base().toString() + request.path() + " did not respond with JSON; is it the address of Attune?",
                     e);
         }
     }
@@ -122,7 +130,10 @@ public final class ApiClient {
         AttuneException failure = null;
         int tries = 0;
         while (failure == null || System.nanoTime() < deadline) {
-            if (failure != null && tries % connection.endpoints().size() == 0) pause(failure);
+            if (failure != null && tries % connection.endpoints().size() == 0) {
+                if (!retries) break;
+                pause(failure);
+            }
             tries++;
             long sentNanos = System.nanoTime();
             try {
@@ -145,7 +156,7 @@ public final class ApiClient {
                 throw new AttuneException(
                         ErrorCode.UNAUTHENTICATED,
                         "the certificate of " + base() + " is not trusted (" + e.getMessage()
-                                + "); name its authority with --ca FILE",
+                                + "); give its CA certificate with --ca FILE",
                         e);
             } catch (IOException e) {
                 failure = lost(request, e);
@@ -235,7 +246,7 @@ public final class ApiClient {
 
     private static AttuneException lost(ApiRequest request, IOException cause) {
         boolean timedOut = cause instanceof HttpTimeoutException;
-        String what = timedOut ? "no answer in time" : "the connection broke: " + cause.getMessage();
+        String what = timedOut ? "the request timed out" : "the connection broke: " + cause.getMessage();
         if (request.method().equals("GET")) return new AttuneException(ErrorCode.UNAVAILABLE, what, cause);
         return new AttuneException(
                 ErrorCode.OUTCOME_UNKNOWN, what + "; the change may or may not have happened", cause);
@@ -267,12 +278,12 @@ public final class ApiClient {
         ErrorCode code = codeOf(problem.code(), response.statusCode());
         String title = problem.title().isEmpty() ? "HTTP status " + response.statusCode() : problem.title();
         String detail = problem.detail();
-        // For this code, only the detail can say what to do.
-        String next = code == ErrorCode.FAILED_PRECONDITION && !detail.isEmpty() ? "" : problem.next();
+        // The server's advice is the same for every error of a code, and is written for HTTP clients.
+        String next = code == ErrorCode.OUTCOME_UNKNOWN && !detail.contains("Run: ") ? CHECK_OUTCOME : "";
         var message = new StringBuilder(detail.isEmpty() ? title : detail);
         if (!next.isEmpty())
             message.append(message.toString().endsWith(".") ? " " : ". ").append(next);
-        if (detail.isEmpty() && next.isEmpty() && problem.title().isEmpty() && text.length > 0) {
+        if (detail.isEmpty() && problem.title().isEmpty() && text.length > 0) {
             message.append(": ").append(new String(text, 0, Math.min(text.length, 200), StandardCharsets.UTF_8));
         }
         return new AttuneException(code, message.toString());

@@ -79,7 +79,7 @@ public final class Diagnosis {
         if (members.isEmpty())
             problem(
                     "not-a-member",
-                    "The node that was asked takes no part in a cluster yet.",
+                    "This node has not joined a cluster yet.",
                     "Its log says what it waits for. Ask another node by --endpoints.");
         else if (!answering.isEmpty() && answering.stream().allMatch(Diagnosis::isReplica))
             problem(
@@ -89,7 +89,8 @@ public final class Diagnosis {
         else if (!hasLeader())
             problem(
                     "no-leader",
-                    "There is no leader, so nothing can be changed. " + up + " of " + voters.size() + " voters answer.",
+                    "There is no leader, so nothing can be changed. " + up + " of " + voters.size()
+                            + " voters respond.",
                     "First save this node's data: attune cluster snapshot save FILE --stale. Then start the missing nodes, or"
                             + " repair the network between them. If most disks are lost, start a new cluster from that"
                             + " backup: attune server --restore FILE");
@@ -117,7 +118,7 @@ public final class Diagnosis {
         if (!answering.contains(member)) {
             problem(
                     "member-silent",
-                    id + " does not answer at " + orEmpty(member.info().peerAddress()) + ".",
+                    id + " does not respond at " + orEmpty(member.info().peerAddress()) + ".",
                     "Start it, or look at its log and the network."
                             // Replacing a member needs a majority.
                             + (hasLeader() && !isReplica(member)

@@ -89,7 +89,7 @@ final class AttuneExport implements SourceSystem.Reader {
         for (ExportManifest.OmittedRule rule : orEmpty(manifest.grayRules()))
             builder.skip(
                     rule.application() + "/" + rule.cluster() + "/" + rule.file(),
-                    "gray rule " + rule.rule() + " is not part of an export (set it again with attune gray set)");
+                    "canary rule " + rule.rule() + " is not part of an export (set it again with attune canary set)");
         Map<String, DesiredSettings> settings =
                 manifest.files() == null ? null : readSettings(manifest.files(), application, builder);
         ImportedEnvironment found = builder.build();

@@ -95,7 +95,7 @@ final class NacosExport implements SourceSystem.Reader {
                     + " (expected: " + String.join(" or ", names) + ")");
         }
         if (folders.size() > 1)
-            throw new IllegalArgumentException(source.name() + ": holds several namespaces, " + String.join(", ", names)
+            throw new IllegalArgumentException(source.name() + ": has several namespaces, " + String.join(", ", names)
                     + " (expected: choose one with --source-env)");
         return folders.isEmpty() ? "" : folders.iterator().next();
     }

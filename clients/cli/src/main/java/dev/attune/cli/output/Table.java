@@ -42,6 +42,11 @@ public final class Table {
         return this;
     }
 
+    /** Returns whether the table has only its headings. */
+    public boolean isEmpty() {
+        return rows.size() == 1;
+    }
+
     /** The table as lines, each ended by a newline. */
     public String text() {
         return text(Integer.MAX_VALUE);

@@ -7,6 +7,7 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
@@ -64,7 +65,8 @@ public record VariableSources(
                         masked.add(key + MaskedSecrets.describeImport(file, key));
             } else if (isDotenv(name, !named.isEmpty())) {
                 if (MaskedSecrets.isIn(file)) masked.add(name);
-                parseDotenv(file).ifPresentOrElse(variables -> dotenv.put(name, variables), () -> unreadable.add(name));
+                parseDotenv(file.text())
+                        .ifPresentOrElse(variables -> dotenv.put(name, variables), () -> unreadable.add(name));
             }
         }
         return new VariableSources(
@@ -83,9 +85,10 @@ public record VariableSources(
         return name.toLowerCase(Locale.ROOT).endsWith(".env") || (named && ("/" + name).contains("/.env."));
     }
 
-    private static Optional<Map<String, String>> parseDotenv(FileContent file) {
+    /** Returns the variables of a {@code .env} file; empty if it is not valid. */
+    public static Optional<Map<String, String>> parseDotenv(Bytes content) {
         try {
-            String text = Documents.decode(file.text());
+            String text = Documents.decode(content);
             return text.indexOf('\0') < 0 ? Optional.of(KeyValueSource.DOTENV.read(text)) : Optional.empty();
         } catch (IllegalArgumentException | InvalidDocumentException e) {
             // The parser's message may quote a secret.

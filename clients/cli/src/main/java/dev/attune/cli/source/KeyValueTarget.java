@@ -9,7 +9,7 @@ public final class KeyValueTarget {
     private KeyValueTarget() {}
 
     /**
-     * The text; keys stay flat, in their order. Refuses a name whose format holds no keys.
+     * The text; keys stay flat, in their order. Refuses a name whose format has no keys.
      *
      * @param fileName its suffix decides: none or {@code .properties}, {@code .yaml}, {@code .yml}, {@code .json}
      */
@@ -29,7 +29,7 @@ public final class KeyValueTarget {
         }
         if (name.contains(".") && !name.endsWith(".properties")) {
             throw new IllegalArgumentException(
-                    "file: " + fileName + " holds no keys (expected: .properties, .yaml or .json)");
+                    "file: " + fileName + " has no keys (expected: .properties, .yaml or .json)");
         }
         keys.forEach((key, value) -> text.append(escaped(key, true))
                 .append('=')

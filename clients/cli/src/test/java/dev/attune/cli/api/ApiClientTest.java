@@ -69,7 +69,7 @@ final class ApiClientTest {
         assertThatThrownBy(() -> client(1).get(ApiPath.of("frozen")))
                 .isInstanceOfSatisfying(
                         AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
-                .hasMessage("no answer in time");
+                .hasMessage("the request timed out");
     }
 
     @Test

@@ -184,6 +184,6 @@ final class KeyValueSourceTest {
     @Test
     void fileWithoutKeys_cannotBeWritten() {
         assertThatThrownBy(() -> KeyValueTarget.write(Map.of("a", "b"), "notes.txt"))
-                .hasMessageContaining("holds no keys");
+                .hasMessageContaining("has no keys");
     }
 }

@@ -7,6 +7,7 @@ import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The steps of a change: {@code DRAFT → REVIEW → APPROVED → RELEASED}, or {@code REJECTED} from anywhere before. On its
@@ -139,8 +140,9 @@ public final class ChangeFlow {
         if (!states.contains(change.state()))
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "A change that is " + change.state() + " cannot be " + what + " (needed: "
-                            + states.stream().sorted().toList() + ").");
+                    "A change that is " + change.state().label() + " cannot be " + what + " (needed: "
+                            + states.stream().sorted().map(ChangeState::label).collect(Collectors.joining(", "))
+                            + ").");
     }
 
     /** Returns whether the last rollout of an approved change did not commit. */

@@ -1,6 +1,8 @@
 package dev.attune.config.change;
 
-/** Where a change is. */
+import java.util.Locale;
+
+/** The state of a change request. */
 public enum ChangeState {
     /** Being written by its author. */
     DRAFT,
@@ -14,6 +16,11 @@ public enum ChangeState {
     REJECTED,
     /** A rollout brings it: it is released when that commits, and approved as before when it does not. */
     RELEASING;
+
+    /** Returns the state in words, for messages. */
+    public String label() {
+        return this == REVIEW ? "pending approval" : name().toLowerCase(Locale.ROOT);
+    }
 
     /** Returns whether a change in this state still waits for its release. */
     public boolean isOpen() {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeType;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.record.JsonFactories;
+import dev.attune.model.text.Spelling;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -134,18 +135,8 @@ public final class FlagFileValidator {
     private void checkSpelling(JsonNode flag, JsonPointer path, String name, JsonNodeType type) {
         if (flag.has(name)) return;
         for (Map.Entry<String, JsonNode> member : flag.properties())
-            if (member.getValue().getNodeType() == type && isWithinEdits(member.getKey(), name, 2))
+            if (member.getValue().getNodeType() == type && Spelling.countMistakes(member.getKey(), name) <= 2)
                 throw invalid(path.appendProperty(member.getKey()), "misspelled", name);
-    }
-
-    /** Returns whether so many insertions, deletions or replacements make two names equal, ignoring case. */
-    private static boolean isWithinEdits(String one, String other, int edits) {
-        if (Math.abs(one.length() - other.length()) > edits) return false;
-        if (one.isEmpty() || other.isEmpty()) return true;
-        if (one.regionMatches(true, 0, other, 0, 1)) return isWithinEdits(one.substring(1), other.substring(1), edits);
-        return isWithinEdits(one.substring(1), other, edits - 1)
-                || isWithinEdits(one, other.substring(1), edits - 1)
-                || isWithinEdits(one.substring(1), other.substring(1), edits - 1);
     }
 
     /** A flag without a state is enabled, as in flagd's server, unless another member may be a misspelled state. */

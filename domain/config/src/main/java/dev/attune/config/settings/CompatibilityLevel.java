@@ -70,7 +70,12 @@ public record CompatibilityLevel(int number) {
                 3, "A tuned key returns to its declared value when its policy stops, is switched off or is deleted."),
         APPROVAL_BINDS_DEFAULT(3, "A change that was approved without a strategy cannot be released with one."),
         SECRETS_STAY(3, "promote and apply copy the value of a secret from another environment only if it is named."),
-        COMMANDS_MASK_SECRETS(3, "attune get -o json, attune watch and attune application effective mask secrets."),
+        COMMANDS_MASK_SECRETS(
+                3,
+                "attune get -o json, watch, application effective and application variables (env) mask secrets. Scripts need --reveal."),
+        READABLE_OUTPUT(
+                3, "Commands print settings as tables and states as words, also into a pipe. Scripts need -o json."),
+        SET_TAKES_ONE_PAIR(3, "attune set refuses two KEY=VALUE arguments instead of using the first as the key."),
         OVERLAYS_KEEP_SECRETS(3, "A key that is secret in the default file is encrypted when an overlay adds it."),
         EMERGENCIES_STAY(3, "apply and promote refuse to undo an emergency release."),
         PROMOTION_RELEASES_APPROVED(3, "A repeated promotion releases its change request once that is approved."),

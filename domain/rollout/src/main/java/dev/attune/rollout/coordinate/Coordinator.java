@@ -75,8 +75,8 @@ public final class Coordinator {
                 yield new Transition.Move(record.withPaused(false, command.because("resumed")), List.of(), false);
             }
             case PROMOTE -> {
-                require(phase == Phase.STAGE, record, "promoted");
-                yield Moves.enterStage(rollout, record.at().stage() + 1, command.because("promoted"), nowMillis);
+                require(phase == Phase.STAGE, record, "advanced");
+                yield Moves.enterStage(rollout, record.at().stage() + 1, command.because("advanced"), nowMillis);
             }
             case ABORT -> {
                 require(!phase.isEnd() && !phase.isUndo(), record, "aborted");
@@ -89,8 +89,8 @@ public final class Coordinator {
         if (!possible)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "rollout " + record.number() + " is " + record.phase() + (record.paused() ? " and paused" : "")
-                            + " and cannot be " + what);
+                    "rollout " + record.number() + " is " + record.phase().label()
+                            + (record.paused() ? " and paused" : "") + " and cannot be " + what);
     }
 
     private static Optional<Transition> leaveQueue(Rollout rollout, CoordinatorInput around) {

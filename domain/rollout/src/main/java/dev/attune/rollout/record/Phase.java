@@ -1,5 +1,7 @@
 package dev.attune.rollout.record;
 
+import java.util.Locale;
+
 /** The phase of a rollout. Wire-stable: the ordinal is the wire number. */
 public enum Phase {
     /** Waits for another rollout of one of its files. */
@@ -24,6 +26,19 @@ public enum Phase {
     ABORTED,
     /** Ended: the former releases are current again. */
     ROLLED_BACK;
+
+    /** Returns the phase in words, for messages. */
+    public String label() {
+        return switch (this) {
+            case PENDING -> "starting";
+            case CAN_COMMIT -> "validating";
+            case PRE_COMMIT -> "preparing";
+            case STAGE -> "rolling out";
+            case DO_COMMIT -> "committing";
+            case COMMITTED -> "completed";
+            default -> name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        };
+    }
 
     /** Returns whether the rollout has ended. Its phase then never changes again. */
     public boolean isEnd() {

@@ -1,5 +1,6 @@
 package dev.attune.tuning.signal;
 
+import dev.attune.model.text.Spelling;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public final class SentMetrics {
                 .filter(label -> !labels.contains(label) && !SERVER_LABELS.contains(label))
                 .findFirst()
                 .map(label ->
-                        "no series of " + metric + " has the label " + label + NearestNames.suggest(label, labels));
+                        "no series of " + metric + " has the label " + label + Spelling.describeNearest(label, labels));
     }
 
     /** Returns the end of a sentence that names alternatives; empty if there are none. */
@@ -55,6 +56,6 @@ public final class SentMetrics {
         if (contains(metric + "_count") && contains(metric + "_sum"))
             return "; the histogram has no buckets and therefore no quantiles: publish buckets, or use " + metric
                     + "_sum and " + metric + "_count";
-        return NearestNames.suggest(metric, labelsByMetric.keySet());
+        return Spelling.describeNearest(metric, labelsByMetric.keySet());
     }
 }

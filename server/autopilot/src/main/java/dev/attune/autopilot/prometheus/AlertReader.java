@@ -1,8 +1,8 @@
 package dev.attune.autopilot.prometheus;
 
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.model.text.Spelling;
 import dev.attune.tuning.signal.ExternalQuery;
-import dev.attune.tuning.signal.NearestNames;
 import dev.attune.tuning.signal.Reading;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +38,7 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
                 0,
                 "Alertmanager has never sent the alert " + name + " for " + scope + ", and "
                         + (rules.problem().isEmpty() ? "Prometheus has no such rule" : rules.problem())
-                        + NearestNames.suggest(name, names));
+                        + Spelling.describeNearest(name, names));
     }
 
     /** The route of an alert that has never arrived may be broken, so it is quiet only if Prometheus says so. */

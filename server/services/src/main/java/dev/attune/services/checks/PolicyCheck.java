@@ -9,6 +9,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.Spelling;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.PendingFiles;
@@ -28,7 +29,6 @@ import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.Policy;
 import dev.attune.tuning.policy.RolloutPolicy;
 import dev.attune.tuning.policy.TuningPolicy;
-import dev.attune.tuning.signal.NearestNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -199,7 +199,7 @@ final class PolicyCheck {
             throw invalid(
                     policy,
                     "key: " + key + " is not in " + policy.action().file() + " (expected: a key of that file)"
-                            + NearestNames.suggest(
+                            + Spelling.describeNearest(
                                     key,
                                     keys.keySet().stream()
                                             .filter(each -> Math.abs(each.length() - key.length()) < 8)

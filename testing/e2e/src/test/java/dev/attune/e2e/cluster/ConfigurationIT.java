@@ -134,7 +134,7 @@ class ConfigurationIT {
         assertThat(ok("", "audit", "verify")).startsWith("intact:");
         assertThat(ok("", "audit", "list", "--limit", "200"))
                 .contains("change.release")
-                .contains("gray.drop")
+                .contains("canary.drop")
                 .contains("token.create");
     }
 

@@ -56,7 +56,7 @@ final class ReadReplicaIT {
                         .contains("\"r1\"")
                         .doesNotContain("\"n1\""));
                 assertThat(cli.refused("", releaseAtomically("bad=1"))).contains("unlucky");
-                assertThat(cli.ok("", releaseAtomically("size=2"))).contains("COMMITTED");
+                assertThat(cli.ok("", releaseAtomically("size=2"))).contains(" completed");
 
                 voter.pause();
                 eventually(() -> assertThat(config.staleFor()).isPositive());

@@ -84,7 +84,7 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
 
         assertThat(author.refused("", (release + " -m outage").split(" ", -1))).contains("needed: emergency");
         assertThat(exits(2, release)).contains("needs a reason");
-        assertThat(ok(release + " -m outage")).contains("RELEASED");
+        assertThat(ok(release + " -m outage")).contains(" is released");
         assertThat(ok("audit list --target night/a")).contains("file.emergency", "outage");
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.harness.rest.RecordingReceiver;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,53 @@ final class CommandInputTest extends SharedNodeFixture {
         ok("set " + words + " -m @" + directory + " -- a @@b");
         assertThat(ok("get " + words + " a").strip()).isEqualTo("@@b");
         assertThat(ok("kv put at @@b")).contains("VALUE lost its first @");
+    }
+
+    @Test
+    void misspelledName_getsASuggestion_andAWriteSaysWhatItCreated() throws Exception {
+        write("empty.yaml", "{}");
+        assertThat(ok("put spelling/orders/app.yaml --text {}")).contains("created environment spelling\n");
+        assertThat(ok("put spelling/orders/db.yaml --text {}")).doesNotContain("created");
+
+        String meant = "Did you mean spelling/orders/app.yaml?";
+        assertThat(exits(3, "get speling/ordrs/app.yml")).contains(meant);
+        assertThat(exits(3, "set spelling/orders/ap.yaml a=1")).contains(meant);
+        assertThat(exits(3, "release spelling --set ordrs/app.yaml:a=1")).contains(meant);
+        assertThat(exits(3, "get spelling/orders/app.yaml nokey")).doesNotContain("Did you mean");
+        assertThat(ok("instances spelling/Orders")).contains("Did you mean spelling/orders?");
+        assertThat(ok("instances spelling/orders")).doesNotContain("Did you mean");
+        assertThat(ok("environment settings speling")).contains("Did you mean spelling?");
+
+        assertThat(ok("promote spelling speling --dry-run")).doesNotContain("created");
+        assertThat(ok("release spelling --wait --put ordrs/app.yaml=" + directory.resolve("empty.yaml")))
+                .contains("created application spelling/ordrs (did you mean orders?)");
+        assertThat(ok("promote spelling speling")).contains("created environment speling (did you mean spelling?)");
+    }
+
+    @Test
+    void variables_maskSecretsUnlessRevealed() {
+        String key = "k".repeat(5000);
+        put("masks/app/a.properties", "user=shop\npw={secret}hunter2\nurl=db://${pw}@host\n");
+        put("masks/app/a.env", "MODE=fast\nKEY={secret}" + key + "\n");
+        node.ok("WHOLE=swordfish\n", "put", "masks/app/b.env", "--secret");
+
+        for (String format : List.of("shell", "dotenv", "json"))
+            assertThat(ok("application variables masks/app --format " + format))
+                    .contains("shop", "fast", "masked KEY, PW, URL, WHOLE.")
+                    .doesNotContain("hunter2", "kkkk", "swordfish", "export PW");
+        assertThat(ok("env masks/app --reveal")).contains("PW='hunter2'", key, "WHOLE='swordfish'");
+    }
+
+    @Test
+    void settings_changeOnlyTheGivenOptions() {
+        put("partial/app/a.yaml", "a: 1");
+        ok("file settings partial/app/a.yaml --tag db --environment-key url --format text --public true");
+        ok("environment settings partial --keep-days 9 --vote-timeout 7 --tuning-per-hour 5 --restart");
+
+        assertThat(ok("file settings partial/app/a.yaml --owner ada").replaceAll(" +", " "))
+                .contains("owner ada", "tag db", "environment-key url", "format text", "public true");
+        assertThat(ok("environment settings partial --tuning-in-progress 1").replaceAll(" +", " "))
+                .contains("keep-days 9", "vote-timeout 7 s", "tuning-per-hour 5", "restart true", "progress 1");
     }
 
     @Test

@@ -165,7 +165,8 @@ final class FileWorkflowTest {
 
         ProcessResult all = cli.run("", "env", "prod/vars");
 
-        assertThat(all.out().lines()).containsExactly("export TYPE='mine'", "export http_proxy='p'", "export PW='a b'");
+        assertThat(all.out().lines()).containsExactly("export TYPE='mine'", "export http_proxy='p'", "# PW=••••••");
+        assertThat(run("env prod/vars --reveal")).contains("export PW='a b'");
         assertThat(all.err())
                 .contains("broken.env sets no variables", "logback.xml is a data file", ".env#PATH", ".env#TYPE");
         assertThat(run("env prod/vars --file logback.xml --file .env.example").lines())

@@ -79,7 +79,7 @@ final class GovernanceIT {
         String id = change("flow", "orders/one.yaml=a: 2\n", "orders/two.yaml=b: ${orders/one.yaml#a}\n");
         centre.ok("", "change", "submit", "flow", id);
         assertThat(centre.refused("", "change", "approve", "flow", id)).contains("may not approve");
-        assertThat(centre.refused("", "change", "release", "flow", id)).contains("REVIEW");
+        assertThat(centre.refused("", "change", "release", "flow", id)).contains("is pending approval");
 
         centre.as(token("eve", "--role", "scoped", "--grant", "flow/*/*:approve"));
         centre.ok("", "change", "approve", "flow", id);

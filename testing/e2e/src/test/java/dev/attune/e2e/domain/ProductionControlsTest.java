@@ -269,7 +269,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         ok("set p13/shop/a.properties size 3");
 
         assertThat(ok("change list p13")).contains("(conflict)");
-        assertThat(ok("change close p13 " + id)).contains("REJECTED");
+        assertThat(ok("change close p13 " + id)).contains(" is rejected");
     }
 
     @Test
@@ -335,6 +335,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
             String request = ok(cli, "promote d/shop p").replaceAll("(?s).*change approve p (\\w+).*", "$1");
             assertThat(writer.run("", "change", "approve", "p", request).text())
                     .contains("APPROVED", "You approved what you wrote");
+            assertThat(ok(cli, "env p/shop")).contains("PASSWORD='hunter2'", "unless you add --reveal");
         }
     }
 }

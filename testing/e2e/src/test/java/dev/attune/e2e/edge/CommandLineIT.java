@@ -144,12 +144,12 @@ final class CommandLineIT {
         attune.runOrFail("change", "submit", "prod", id);
 
         assertThat(attune.runOrFail("change", "release", "prod", id, "--strategy", "atomic", "--wait"))
-                .contains("COMMITTED");
+                .contains(" completed");
 
         assertThat(attune.runOrFail("get", "prod/changed/a.yaml")).isEqualTo("v: 2\n");
         assertThat(attune.run("get", "prod/changed/b.yaml").code()).isNotZero();
         assertThat(attune.runOrFail("release", "prod", "--delete", "changed/a.yaml", "--wait"))
-                .contains("COMMITTED");
+                .contains(" completed");
         assertThat(attune.run("get", "prod/changed/a.yaml").code()).isNotZero();
     }
 

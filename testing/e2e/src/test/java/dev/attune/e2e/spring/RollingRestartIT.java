@@ -76,7 +76,7 @@ final class RollingRestartIT {
 
             ProcessResult invalid = release(cli, "stock.redis.port=" + Ports.free());
             assertThat(invalid.code()).as(invalid.text()).isEqualTo(9);
-            assertThat(invalid.text()).contains("cannot connect to Redis", "REVERTED=3");
+            assertThat(invalid.text()).contains("cannot connect to Redis", "3 on the previous release");
             assertThat(countSuccessfulStarts()).containsExactlyInAnyOrder(2L, 2L, 3L);
             assertThat(cli.run("instances", "demo/orders").text())
                     .contains("failed to start", "cannot connect to Redis");

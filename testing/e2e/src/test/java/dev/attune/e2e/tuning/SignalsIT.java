@@ -117,7 +117,7 @@ final class SignalsIT {
                         "request_duration_seconds{}",
                         "--keep",
                         "served_total{}"))
-                .contains("keep    request_duration_seconds{}");
+                .contains("keep     request_duration_seconds{}");
         Meter meter = telemetry.getMeter("orders");
         DoubleHistogram duration = meter.histogramBuilder("request.duration")
                 .setUnit("s")

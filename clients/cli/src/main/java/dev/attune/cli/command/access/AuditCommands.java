@@ -6,6 +6,7 @@ import dev.attune.api.audit.AuditSettingsResponse;
 import dev.attune.api.audit.AuditVerification;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
@@ -19,7 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Who changed what. */
+/** The commands of the audit log. */
 public final class AuditCommands {
     private static final ApiPath PATH = ApiPath.of("audit", "settings");
 
@@ -80,7 +81,7 @@ public final class AuditCommands {
                             each.number(),
                             TimeFormatter.show(each.time()),
                             each.who(),
-                            each.action(),
+                            ApiWords.of(context).action(each.action()),
                             each.target(),
                             each.detail());
                 return context.show(table);
@@ -103,7 +104,7 @@ public final class AuditCommands {
             if (!verdict.intact())
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
-                        "the audit records were tampered with or are damaged: " + verdict.problem());
+                        "the audit records were tampered with or are corrupt: " + verdict.problem());
             return 0;
         }
     }
@@ -134,9 +135,16 @@ public final class AuditCommands {
                     keys == null && secretReads == null ? ApiRequest.get(PATH) : ApiRequest.json("PUT", PATH, wanted);
             context.answer(
                     context.client().call(request, AuditSettingsResponse.class),
-                    now -> "keys: " + (now.keys() ? "on" : "off") + "\nsecret reads: "
-                            + (now.secretReads() ? "on" : "off"));
+                    now -> context.printsForPeople()
+                            ? context.show(Table.of("SETTING", "VALUE")
+                                    .row("keys", toWord(now.keys()))
+                                    .row("secret-reads", toWord(now.secretReads())))
+                            : "keys: " + toWord(now.keys()) + "\nsecret reads: " + toWord(now.secretReads()));
             return 0;
+        }
+
+        private static String toWord(boolean on) {
+            return on ? "on" : "off";
         }
 
         private static boolean isOn(String option, String word) {

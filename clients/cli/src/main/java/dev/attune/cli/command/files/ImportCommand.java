@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
@@ -47,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "The imported keys replace the whole content of the target file. Files imported from a folder keep"
                     + " their names."
         })
-public final class ImportCommand extends BaseCommand {
+public final class ImportCommand extends BaseCommand implements CreatesNames {
     private static final String PROCESS_ENVIRONMENT = "env:";
 
     @Mixin

@@ -20,11 +20,14 @@ import dev.attune.cli.command.support.SubmitOption;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.config.edit.LiteralType;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,13 +57,17 @@ public final class KeyCommands {
     /** The command {@code attune set}. */
     @Command(description = "Set one key of a file. Preserves comments and key order.")
     public static final class SetKey extends BaseCommand {
+        /** An equals sign in brackets is part of the key, as in {@code routes[a=b].weight=2}. */
+        private static final Pattern PAIR = Pattern.compile("((?:[^=\\[]++|\\[[^]]*+])++)=(.*)", Pattern.DOTALL);
+
         @Mixin
         FileArgument argument = new FileArgument();
 
         @Parameters(
                 index = "1",
                 paramLabel = "KEY",
-                description = "The key, as in server.port or hosts[0].name. hosts[+] appends to a list.")
+                description =
+                        "The key, as in server.port or hosts[0].name. hosts[+] appends to a list. KEY=VALUE is the same as KEY VALUE.")
         String key = "";
 
         @Parameters(
@@ -110,6 +117,7 @@ public final class KeyCommands {
         @Override
         public Integer call() throws IOException, InterruptedException {
             Coordinate file = argument.file();
+            splitPair();
             String given = secret && value == null && source == null ? readCurrentValue(file) : readValue();
             boolean mark = secret && !given.startsWith(SecretSyntax.MARK);
             String marked = mark ? SecretSyntax.MARK + given : given;
@@ -128,6 +136,22 @@ public final class KeyCommands {
             return exit;
         }
 
+        /** Reads {@code KEY=VALUE}. If a value is given in another way, the equals sign belongs to the key. */
+        private void splitPair() {
+            Matcher pair = PAIR.matcher(key);
+            if (source != null || !pair.matches()) return;
+            if (value == null) {
+                key = pair.group(1);
+                value = pair.group(2);
+            } else if (PAIR.matcher(value).matches()) {
+                String problem =
+                        "set takes one KEY=VALUE, and reads a second one as the value. To set several keys, run: attune release ENV --set APP/FILE:KEY=VALUE --set ...";
+                if (context.enables(CompatibilityLevel.Behavior.SET_TAKES_ONE_PAIR))
+                    throw new IllegalArgumentException(problem);
+                context.terminal().say("warning: " + problem);
+            }
+        }
+
         private String readCurrentValue(Coordinate file) {
             var draft = ApiRequest.json(
                     "POST", ApiPath.file(file).resolve("draft", "edit"), new DraftRequest(null, null, null, List.of()));
@@ -144,7 +168,8 @@ public final class KeyCommands {
         private String readValue() throws IOException {
             if (value != null && source == null) return value;
             if (value != null || source == null)
-                throw new IllegalArgumentException("give either VALUE or -f FILE (-f - reads standard input)");
+                throw new IllegalArgumentException(
+                        "give exactly one of KEY VALUE, KEY=VALUE and KEY -f FILE (-f - reads standard input)");
             String read = InputReader.text(
                             InputReader.read(source, context.terminal(), context.workingDirectory()), source)
                     .replaceFirst("\\r?\\n\\z", "");

@@ -3,6 +3,7 @@ package dev.attune.cli.command.files;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.ExemptionOptions;
 import dev.attune.cli.command.support.ExposedReleaseOffer;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Option;
 
 /** The command {@code attune put}. */
 @Command(description = "Create or replace a file. Running instances check it first, and then apply it.")
-public final class PutCommand extends BaseCommand {
+public final class PutCommand extends BaseCommand implements CreatesNames {
     @Mixin
     FileArgument argument = new FileArgument();
 

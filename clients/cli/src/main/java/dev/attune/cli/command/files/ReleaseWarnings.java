@@ -50,7 +50,7 @@ final class ReleaseWarnings {
         if (!open.isEmpty())
             context.terminal()
                     .say("attune: no file defines " + String.join(", ", open)
-                            + ". The program has to, or give it a default, as in ${name:default}.");
+                            + ". Define it in the application, or add a default, as in ${name:default}.");
         return release.created()
                 ? rejections(context, client, file, release.info().release())
                 : 0;

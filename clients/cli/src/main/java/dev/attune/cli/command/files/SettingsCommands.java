@@ -5,21 +5,27 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.settings.EnvironmentSettingsRequest;
 import dev.attune.api.settings.EnvironmentSettingsRequest.Freeze;
 import dev.attune.api.settings.EnvironmentSettingsRequest.Tuning;
+import dev.attune.api.settings.EnvironmentSettingsResponse;
 import dev.attune.api.settings.FileSettingsRequest;
 import dev.attune.api.settings.FileSettingsResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.NameSuggester;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.Table;
+import dev.attune.config.settings.CompatibilityLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -28,7 +34,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What is said about files and environments. */
+/** The commands that show and change the settings of files and environments. */
 public final class SettingsCommands {
     private SettingsCommands() {}
 
@@ -48,6 +54,14 @@ public final class SettingsCommands {
     /** Creates the command for the settings of an environment. */
     public static BaseCommand createForEnvironment() {
         return new OfEnvironment();
+    }
+
+    private static void print(CommandContext context, JsonNode settings, Supplier<Table> table) {
+        context.answer(settings, () -> {
+            if (context.printsForPeople()) return context.show(table.get());
+            context.terminal().say("warning: from compatibility level 3, this is a table unless you add -o json");
+            return CliJson.pretty(settings);
+        });
     }
 
     @Command(description = "Show or change the settings of a file: public, owner, tags, schema, format.")
@@ -122,7 +136,7 @@ public final class SettingsCommands {
             JsonNode shown =
                     change ? client.call(ApiRequest.json("PUT", path.flag("force", force), wanted)) : settings.json();
             if (format != null) context.terminal().say("The format applies from the next release of the file.");
-            context.answer(shown, () -> CliJson.pretty(shown));
+            print(context, shown, () -> SettingsTables.ofFile(CliJson.read(shown, FileSettingsResponse.class)));
             return 0;
         }
     }
@@ -234,7 +248,16 @@ public final class SettingsCommands {
                     ? client.call(ApiRequest.json(
                             "PUT", path, update(CliJson.read(stored, EnvironmentSettingsRequest.class))))
                     : stored;
-            context.answer(shown, () -> CliJson.pretty(shown));
+            print(
+                    context,
+                    shown,
+                    () -> SettingsTables.ofEnvironment(
+                            CliJson.read(shown, EnvironmentSettingsResponse.class),
+                            context.enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)));
+            // An environment can have settings before it has files.
+            if (!context.json())
+                new NameSuggester(context).suggest(List.of(environment)).ifPresent(meant -> context.terminal()
+                        .say("warning: there is no environment " + environment + ". Did you mean " + meant + "?"));
             return 0;
         }
 

@@ -103,7 +103,8 @@ public final class EffectiveCommand extends BaseCommand {
         for (var file : answer.files())
             for (var key : file.keys()) orEmpty(key.unresolved()).forEach(name -> open.add("${" + name + "}"));
         if (!open.isEmpty())
-            context.terminal().say("attune: no file defines " + String.join(", ", open) + ". The program has to.");
+            context.terminal()
+                    .say("attune: no file defines " + String.join(", ", open) + ". The application must define it.");
         return 0;
     }
 

@@ -2,6 +2,7 @@ package dev.attune.cli.command.instances;
 
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.SubscriptionOptions;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.process.DotenvLine;
@@ -9,11 +10,17 @@ import dev.attune.cli.process.ProcessVariables;
 import dev.attune.cli.process.VariableSources;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.MaskedSecrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +46,10 @@ public final class EnvCommand extends BaseCommand {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Add this prefix to every variable name.")
     String prefix = "";
 
-    /** How variables are written. */
+    @Option(names = "--reveal", description = "Print secrets in plaintext, as a shell or a .env file needs them.")
+    boolean reveal;
+
+    /** The formats of the output. */
     enum Syntax {
         shell,
         dotenv,
@@ -49,28 +59,58 @@ public final class EnvCommand extends BaseCommand {
     @Override
     public Integer call() {
         subscription.place(place);
-        Map<String, String> variables;
+        ConfigSnapshot snapshot;
         try (AttuneClient client = subscription.client(context.connection());
                 Config config = subscription.observe(client)) {
-            VariableSources sources =
-                    VariableSources.of(config.snapshot(), subscription.files, new LevelLookup(context::client));
-            if (sources.masked().isPresent())
-                throw new AttuneException(
-                        ErrorCode.PERMISSION_DENIED, sources.masked().get());
-            sources.warnings().forEach(context.terminal()::say);
-            ProcessVariables mapped = ProcessVariables.of(sources, prefix);
-            mapped.warnings().forEach(context.terminal()::say);
-            variables = mapped.values();
+            snapshot = config.snapshot();
         }
+        VariableSources sources = VariableSources.of(snapshot, subscription.files, new LevelLookup(context::client));
+        if (sources.masked().isPresent())
+            throw new AttuneException(
+                    ErrorCode.PERMISSION_DENIED, sources.masked().get());
+        sources.warnings().forEach(context.terminal()::say);
+        ProcessVariables mapped = ProcessVariables.of(sources, prefix);
+        mapped.warnings().forEach(context.terminal()::say);
+        Map<String, String> variables = mapped.values();
+        Set<String> masked = reveal ? Set.of() : chooseMasked(snapshot, sources, variables);
         if (context.json() || syntax == Syntax.json) {
             var object = CliJson.object();
-            variables.forEach(object::put);
+            variables.forEach((name, value) -> object.put(name, masked.contains(name) ? MaskedSecrets.MASK : value));
             context.terminal().print(CliJson.pretty(object));
-            return 0;
+        } else {
+            printLines(variables, masked);
         }
+        if (!masked.isEmpty())
+            context.terminal().say("attune: masked " + String.join(", ", masked) + ". To print secrets, add --reveal.");
+        if (snapshot.files().isEmpty()) context.markNothingFound();
+        return 0;
+    }
+
+    /** Returns the names of the variables that have a secret. Below level 3, it only warns of them. */
+    private Set<String> chooseMasked(ConfigSnapshot snapshot, VariableSources sources, Map<String, String> variables) {
+        if (snapshot.files().values().stream().noneMatch(MaskedSecrets::mayHaveSecrets)) return Set.of();
+        boolean masks = context.enables(CompatibilityLevel.Behavior.COMMANDS_MASK_SECRETS);
+        var detector = new SecretDetector(snapshot);
+        if (masks)
+            sources.dotenv()
+                    .forEach((file, own) -> detector.addDotenv(
+                            new FileApi(context.client()),
+                            Objects.requireNonNull(snapshot.files().get(file)),
+                            own));
+        Set<String> secret = new TreeSet<>();
+        variables.forEach((name, value) -> {
+            if (detector.isSecret(value)) secret.add(name);
+        });
+        if (masks || secret.isEmpty()) return secret;
+        context.terminal().say("warning: from compatibility level 3, secrets are masked unless you add --reveal");
+        return Set.of();
+    }
+
+    private void printLines(Map<String, String> variables, Set<String> masked) {
         var text = new StringBuilder();
         List<String> unclear = new ArrayList<>();
         variables.forEach((name, value) -> {
+            if (masked.contains(name)) return;
             if (syntax == Syntax.shell) {
                 text.append("export ").append(name).append("='");
                 text.append(value.replace("'", "'\\''")).append("'\n");
@@ -79,13 +119,15 @@ public final class EnvCommand extends BaseCommand {
                 if (!DotenvLine.isClear(value)) unclear.add(name);
             }
         });
-        // As they are: a value changed for the eye would be a wrong value for the shell.
+        // As comments, so that no program takes a mask for the value. They come last, because an unquoted $(...) joins
+        // the lines.
+        masked.forEach(name -> text.append("# " + name + "=" + MaskedSecrets.MASK + "\n"));
+        // Control characters stay, because the shell needs the exact values.
         context.terminal().out().print(text);
         context.terminal().out().flush();
         if (!unclear.isEmpty())
             context.terminal()
                     .say("attune: " + String.join(", ", unclear) + ": not every reader of .env files understands the"
                             + " quotes and backslashes in this value. Use --format shell or json if yours does not.");
-        return 0;
     }
 }

@@ -15,7 +15,6 @@ import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
-import dev.attune.model.config.Placeholders;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,15 +108,8 @@ public final class WatchCommand extends BaseCommand {
     }
 
     private static Optional<String> display(ConfigSnapshot snapshot, String key, boolean masks) {
-        return valueOf(snapshot, key).map(value -> masks && hasSecret(snapshot, value) ? MaskedSecrets.MASK : value);
-    }
-
-    /** A placeholder can bring a secret into any key. */
-    private static boolean hasSecret(ConfigSnapshot snapshot, String value) {
-        String escaped = Placeholders.ofText(value);
-        return snapshot.files().values().stream()
-                .flatMap(file -> MaskedSecrets.listPlaintexts(file).stream())
-                .anyMatch(secret -> escaped.contains(secret) || value.contains(secret));
+        return valueOf(snapshot, key)
+                .map(value -> masks && new SecretDetector(snapshot).isSecret(value) ? MaskedSecrets.MASK : value);
     }
 
     private static ObjectNode json(ConfigChange change, boolean masks) {

@@ -74,10 +74,6 @@ public final class ApplyRollouts {
     /** Standard output is reserved for the result of the whole command. */
     private static CommandContext onStandardError(CommandContext context) {
         Terminal own = context.terminal();
-        return new CommandContext(
-                context.options(),
-                new Terminal(own.in(), own.err(), own.err(), own.interactive()),
-                context.environment(),
-                context.workingDirectory());
+        return context.withTerminal(new Terminal(own.in(), own.err(), own.err(), own.interactive()));
     }
 }

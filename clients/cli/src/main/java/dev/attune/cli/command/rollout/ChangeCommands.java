@@ -12,6 +12,7 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.DryRunVotes;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ChangeEdits;
 import dev.attune.cli.command.support.ChangeLister;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Several files on their way to release, as one. */
+/** The commands for change requests. */
 public final class ChangeCommands {
     private ChangeCommands() {}
 
@@ -96,13 +97,17 @@ public final class ChangeCommands {
     }
 
     private static void print(CommandContext context, ApiResponse<ChangeInfo> response) {
-        context.answer(response, change -> "change " + change.id() + " is " + change.state());
+        context.answer(
+                response,
+                change ->
+                        "change " + change.id() + " is " + ApiWords.of(context).state(change.state()));
     }
 
     /** The note of an approved change says why its release has failed. */
-    private static String describeState(ChangeInfo change) {
-        if (Boolean.TRUE.equals(change.outdated())) return change.state() + " (conflict)";
-        return change.state() + (change.state().equals("APPROVED") && change.note() != null ? " (not released)" : "");
+    private static String describeState(ChangeInfo change, ApiWords words) {
+        String state = words.state(change.state());
+        if (Boolean.TRUE.equals(change.outdated())) return state + " (conflict)";
+        return state + (change.state().equals("APPROVED") && change.note() != null ? " (not released)" : "");
     }
 
     @Command(
@@ -195,7 +200,7 @@ public final class ChangeCommands {
                 for (var each : changes.changes())
                     table.row(
                             each.id(),
-                            describeState(each),
+                            describeState(each, ApiWords.of(context)),
                             each.author(),
                             TimeFormatter.show(each.created()),
                             each.edits().size(),
@@ -222,7 +227,9 @@ public final class ChangeCommands {
                 ChangeInfo change = details.info();
                 StringBuilder out = new StringBuilder();
                 out.append("change ").append(id).append(" by ").append(change.author());
-                out.append(": ").append(change.state()).append('\n');
+                out.append(": ")
+                        .append(ApiWords.of(context).state(change.state()))
+                        .append('\n');
                 if (!change.message().isEmpty())
                     out.append(SafeText.of(change.message()).indent(2));
                 if (change.digest() != null)

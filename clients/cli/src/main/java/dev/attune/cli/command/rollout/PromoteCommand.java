@@ -10,6 +10,7 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ComparisonText;
+import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.EnvironmentPair;
 import dev.attune.cli.command.support.ExposedReleaseOffer;
 import dev.attune.cli.command.support.MessageOption;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Copy files or keys from one environment to another.",
             "Environment-specific keys and the target's secrets are skipped, and new secrets arrive without a value. Lists and flags are copied whole. If the target environment requires approvals, a change request is submitted, which a later run releases."
         })
-public final class PromoteCommand extends BaseCommand {
+public final class PromoteCommand extends BaseCommand implements CreatesNames {
     @Parameters(
             index = "0",
             paramLabel = "ENV[/APP[/FILE]]",

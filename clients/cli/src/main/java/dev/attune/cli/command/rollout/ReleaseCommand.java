@@ -5,6 +5,7 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Release files in an all-or-nothing or staged rollout.",
             "With --wait it exits with 0 if the rollout succeeded, 8 if it was aborted and 9 if it was rolled back."
         })
-public final class ReleaseCommand extends BaseCommand {
+public final class ReleaseCommand extends BaseCommand implements CreatesNames {
     @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
     String environment = "";
 

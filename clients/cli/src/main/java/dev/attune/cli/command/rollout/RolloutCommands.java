@@ -8,6 +8,7 @@ import dev.attune.api.rollouts.RolloutList;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.MessageOption;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Rollouts as they go on. */
+/** The commands that show and control rollouts. */
 public final class RolloutCommands {
     private RolloutCommands() {}
 
@@ -76,7 +77,8 @@ public final class RolloutCommands {
                     table.row(
                             each.number(),
                             RolloutView.showStrategy(each.plan().strategy()),
-                            each.progress().phase() + (each.progress().paused() ? " (paused)" : ""),
+                            ApiWords.of(context).state(each.progress().phase())
+                                    + (each.progress().paused() ? " (paused)" : ""),
                             each.targets(),
                             each.author(),
                             TimeFormatter.show(each.created()),
@@ -99,7 +101,7 @@ public final class RolloutCommands {
         @Option(
                 names = "--state",
                 paramLabel = "STATE",
-                description = "Only instances in this state, for example REJECTED.")
+                description = "Only instances in this state, for example rejected.")
         @Nullable String state;
 
         @Override
@@ -107,7 +109,11 @@ public final class RolloutCommands {
             var rollout = context.client().get(which.path(), RolloutResponse.class);
 
             var instances = context.client()
-                    .get(which.path().resolve("instances").query("state", state), RolloutInstanceList.class);
+                    .get(
+                            which.path()
+                                    .resolve("instances")
+                                    .query("state", state == null ? null : ApiWords.parseInstanceState(state)),
+                            RolloutInstanceList.class);
             UnreachableNodeText.describe(instances.body().unreachable()).forEach(context.terminal()::say);
             ObjectNode both = rollout.json().deepCopy();
             for (String field : List.of("instances", "notAsked"))
@@ -117,7 +123,8 @@ public final class RolloutCommands {
         }
 
         private String text(RolloutResponse rollout, RolloutInstanceList instances) {
-            StringBuilder text = new StringBuilder(RolloutView.line(rollout)).append('\n');
+            ApiWords words = ApiWords.of(context);
+            StringBuilder text = new StringBuilder(RolloutView.line(rollout, words)).append('\n');
             for (var each : rollout.info().plan().files())
                 text.append("  ")
                         .append(each.application())
@@ -130,12 +137,13 @@ public final class RolloutCommands {
                         .append(" -> ")
                         .append(each.after())
                         .append('\n');
-            for (String each : RolloutView.judged(rollout)) text.append(each).append('\n');
+            for (String each : RolloutView.describeChecks(rollout, words))
+                text.append(each).append('\n');
             Table table = Table.of("INSTANCE", "STATE", "TIME", "REASON");
             for (var each : instances.instances())
                 table.row(
                         each.application() + "/" + each.id(),
-                        each.state(),
+                        words.state(each.state()),
                         TimeFormatter.show(each.time()),
                         each.reason() + each.notInEffect());
             for (var each : orEmpty(instances.notAsked()))
@@ -176,7 +184,7 @@ public final class RolloutCommands {
         public Integer call() {
             ApiPath path = which.path().resolve(word).queryUnlessEmpty("message", message.text());
             var response = context.client().call(ApiRequest.of("POST", path), RolloutResponse.class);
-            context.answer(response, RolloutView::line);
+            context.answer(response, rollout -> RolloutView.line(rollout, ApiWords.of(context)));
             return 0;
         }
     }

@@ -8,6 +8,7 @@ import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 /**
  * Follows one rollout to its end: drawn in place for a person, a line for each change otherwise, JSON lines for
@@ -27,7 +29,7 @@ import java.util.Optional;
  */
 final class RolloutView {
     private static final long RETRY_MILLIS = 150;
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
+    private static final long OUTAGE_TIMEOUT_NANOS = 60_000_000_000L;
     private static final int BAR = 30;
 
     private final CommandContext context;
@@ -62,7 +64,7 @@ final class RolloutView {
                 // A cluster that changes its leader is away for a moment; the rollout goes on without us.
                 boolean away = e.code().retry() == ErrorCode.Retry.SAFE;
                 if (!away) throw e;
-                if (System.nanoTime() - silentSince > PATIENCE_NANOS) {
+                if (System.nanoTime() - silentSince > OUTAGE_TIMEOUT_NANOS) {
                     context.terminal().say("The rollout continues on the server. To follow it: attune rollout watch");
                     throw e;
                 }
@@ -83,7 +85,8 @@ final class RolloutView {
 
     private void show(ApiResponse<RolloutResponse> response) {
         RolloutResponse rollout = response.body();
-        String now = line(rollout);
+        ApiWords words = context.json() ? ApiWords.VERBATIM : ApiWords.of(context);
+        String now = line(rollout, words);
         if (now.equals(last)) return;
         last = now;
         Terminal terminal = context.terminal();
@@ -96,15 +99,24 @@ final class RolloutView {
         }
     }
 
-    /** One line about where it stands. */
-    static String line(RolloutResponse rollout) {
+    /** Returns the state of a rollout in one line. */
+    static String line(RolloutResponse rollout, ApiWords words) {
         RolloutInfo.Progress progress = rollout.info().progress();
         StringBuilder text = new StringBuilder("rollout ").append(rollout.info().number());
-        text.append(' ').append(progress.phase());
-        if (progress.stage() > 0) text.append(" stage ").append(progress.stage());
-        if (progress.paused()) text.append(" (paused)");
-        for (Map.Entry<String, Integer> each : states(rollout).entrySet())
-            text.append(' ').append(each.getKey()).append('=').append(each.getValue());
+        text.append(' ').append(words.state(progress.phase()));
+        if (words == ApiWords.VERBATIM) {
+            if (progress.stage() > 0) text.append(" stage ").append(progress.stage());
+            if (progress.paused()) text.append(" (paused)");
+            states(rollout).forEach((state, count) -> text.append(' ').append(state + "=" + count));
+        } else {
+            boolean completing =
+                    progress.phase().equals("DO_COMMIT") || progress.phase().equals("COMMITTED");
+            if (progress.stage() > 0 && !completing) text.append(" at stage ").append(progress.stage());
+            if (progress.paused()) text.append(", paused");
+            var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
+            states(rollout).forEach((state, count) -> counts.add(count + " " + words.state(state)));
+            text.append(counts);
+        }
         String reason = progress.reason();
         if (!reason.isEmpty()) text.append(": ").append(reason);
         notInEffect(rollout).ifPresent(each -> text.append("; ").append(each));
@@ -133,31 +145,33 @@ final class RolloutView {
                 + inactive.example() + ")");
     }
 
-    /** What its judge saw, a line for each stage and each guard. */
-    static List<String> judged(RolloutResponse rollout) {
+    /** Returns the results of the metric checks, with a line for each stage and each guard. */
+    static List<String> describeChecks(RolloutResponse rollout, ApiWords words) {
         List<String> lines = new ArrayList<>();
         for (var stage : orEmpty(rollout.judged())) {
-            lines.add("  stage " + stage.stage() + " judged " + stage.judgement() + ": " + stage.reason());
-            for (var application : stage.applications()) for (var tile : application.guards()) lines.add(tile(tile));
+            lines.add("  stage " + stage.stage() + (words == ApiWords.VERBATIM ? " judged " : " ")
+                    + words.state(stage.judgement()) + ": " + stage.reason());
+            for (var application : stage.applications())
+                for (var check : application.guards()) lines.add(describeCheck(check, words));
         }
         return lines;
     }
 
-    private static String tile(StageAssessment.Check tile) {
-        StringBuilder line =
-                new StringBuilder(String.format(Locale.ROOT, "    %-12s %-12s", tile.guard(), tile.verdict()));
-        if (tile.change() != null) line.append(' ').append(percent(tile.change()));
-        if (tile.lower() != null && tile.upper() != null)
+    private static String describeCheck(StageAssessment.Check check, ApiWords words) {
+        StringBuilder line = new StringBuilder(
+                String.format(Locale.ROOT, "    %-12s %-12s", check.guard(), words.state(check.verdict())));
+        if (check.change() != null) line.append(' ').append(percent(check.change()));
+        if (check.lower() != null && check.upper() != null)
             line.append(" (")
-                    .append(percent(tile.lower()))
+                    .append(percent(check.lower()))
                     .append(" … ")
-                    .append(percent(tile.upper()))
+                    .append(percent(check.upper()))
                     .append(')');
-        line.append(", margin ").append(percent(requireNonNullElse(tile.margin(), 0.0)));
+        line.append(", margin ").append(percent(requireNonNullElse(check.margin(), 0.0)));
         return line.append(", ")
-                .append(tile.points())
+                .append(check.points())
                 .append(" points: ")
-                .append(tile.reason())
+                .append(check.reason())
                 .toString();
     }
 
@@ -171,7 +185,7 @@ final class RolloutView {
         shown.add("rollout " + rollout.info().number() + " of "
                 + rollout.info().environment() + "  "
                 + showStrategy(rollout.info().plan().strategy()) + "  "
-                + progress.phase()
+                + ApiWords.READABLE.state(progress.phase())
                 + (progress.paused() ? " (paused)" : ""));
         int targets = Math.max(1, rollout.info().targets());
         for (Map.Entry<String, Integer> each : states(rollout).entrySet()) {
@@ -179,8 +193,8 @@ final class RolloutView {
             int full = (int) Math.round((double) BAR * count / targets);
             shown.add(String.format(
                     Locale.ROOT,
-                    "  %-15s %s%s %d/%d",
-                    each.getKey(),
+                    "  %-23s %s%s %d/%d",
+                    ApiWords.READABLE.state(each.getKey()),
                     "█".repeat(full),
                     "░".repeat(BAR - full),
                     count,
@@ -190,7 +204,7 @@ final class RolloutView {
         if (!reason.isEmpty()) shown.add("  " + reason);
         notInEffect(rollout).ifPresent(each -> shown.add("  " + each));
         describeRestarts(rollout).forEach(each -> shown.add("  " + each));
-        shown.addAll(judged(rollout));
+        shown.addAll(describeChecks(rollout, ApiWords.READABLE));
         StringBuilder out = new StringBuilder();
         if (drawn > 0) out.append("\u001B[").append(drawn).append('A');
         for (String each : shown)

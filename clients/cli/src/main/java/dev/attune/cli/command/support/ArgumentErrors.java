@@ -2,21 +2,35 @@ package dev.attune.cli.command.support;
 
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Terminal;
+import dev.attune.model.text.Spelling;
 import dev.attune.model.text.UrlCredentials;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says what is wrong with a command line, in one line, and where help is, in another. */
+/** Prints what is wrong with a command line, and where to find help. */
 public final class ArgumentErrors implements IParameterExceptionHandler {
+    /** The names that other tools have for Attune's commands. */
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "ls", "list",
+            "cat", "get",
+            "show", "get",
+            "rm", "delete",
+            "remove", "delete",
+            "log", "history",
+            "revert", "rollback",
+            "undo", "rollback");
+
     private final Terminal terminal;
     private final int exit;
 
-    /** @param exit what the process ends with */
+    /** @param exit the exit code of the process */
     public ArgumentErrors(Terminal terminal, int exit) {
         this.terminal = terminal;
         this.exit = exit;
@@ -52,13 +66,13 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
 
     private static String unmatched(UnmatchedArgumentException failure, CommandLine command) {
         List<String> all = failure.getUnmatched();
-        // Of an option only its name: what was meant as its value may be a secret.
+        // The text after = may be a secret.
         String word = all.isEmpty() ? "" : all.get(0).split("=", 2)[0];
         if (word.startsWith("-")) {
             List<String> names = new ArrayList<>();
             for (OptionSpec each : command.getCommandSpec().options())
                 if (!each.hidden()) names.addAll(List.of(each.names()));
-            return "unknown option " + word + meant(word, names)
+            return "unknown option " + word + suggest(Spelling.findNearest(word, names))
                     + (command.getCommandName().equals("set")
                             ? " (put -- before a value that starts with a dash)"
                             : "");
@@ -67,14 +81,18 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
             List<String> names = command.getSubcommands().values().stream()
                     .map(CommandLine::getCommandName)
                     .toList();
-            return "unknown command '" + word + "'" + meant(word, names);
+            String synonym = SYNONYMS.getOrDefault(word, word);
+            String prefix = command.getCommandSpec().qualifiedName() + " ";
+            Optional<String> nearest = Spelling.findNearest(names.contains(synonym) ? synonym : word, names)
+                    .map(name -> FormerNames.toPresentCommand(prefix + name).replace(prefix, ""));
+            return "unknown command '" + word + "'" + suggest(nearest);
         }
-        return "unexpected argument '" + word + "'";
+        boolean takesContent = command.getCommandSpec().findOption("-f") != null
+                && !command.getCommandName().equals("set");
+        return "unexpected argument '" + word + "'" + (takesContent ? "; did you mean -f " + word + "?" : "");
     }
 
-    private static String meant(String word, List<String> names) {
-        return NearestName.of(word, names)
-                .map(each -> "; did you mean " + each + "?")
-                .orElse("");
+    private static String suggest(Optional<String> nearest) {
+        return nearest.map(name -> "; did you mean " + name + "?").orElse("");
     }
 }

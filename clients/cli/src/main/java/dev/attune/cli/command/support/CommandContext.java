@@ -4,37 +4,100 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.Connection;
 import dev.attune.cli.api.ConnectionSettings;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.OutputFormat;
 import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
 import dev.attune.cli.output.Terminal;
+import dev.attune.config.settings.CompatibilityLevel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What the commands share.
- *
- * @param environment the process environment
- * @param workingDirectory where relative files lie
- */
-public record CommandContext(
-        GlobalOptions options, Terminal terminal, Map<String, String> environment, Path workingDirectory) {
-    /** Where and as whom this run talks to the server. */
+/** The options, streams and connection that all commands of one run share. */
+public final class CommandContext {
+    private final GlobalOptions options;
+    private final Terminal terminal;
+    private final Map<String, String> environment;
+    private final Path workingDirectory;
+    private final LevelLookup level;
+    private volatile @Nullable Connection pipedConnection;
+    private volatile boolean foundNothing;
+
+    public CommandContext(
+            GlobalOptions options, Terminal terminal, Map<String, String> environment, Path workingDirectory) {
+        this.options = options;
+        this.terminal = terminal;
+        this.environment = environment;
+        this.workingDirectory = workingDirectory;
+        this.level = new LevelLookup(() -> client().withoutRetries());
+    }
+
+    /** Returns a context that prints to another terminal. */
+    public CommandContext withTerminal(Terminal other) {
+        var copy = new CommandContext(options, other, environment, workingDirectory);
+        copy.pipedConnection = pipedConnection;
+        return copy;
+    }
+
+    public GlobalOptions options() {
+        return options;
+    }
+
+    public Terminal terminal() {
+        return terminal;
+    }
+
+    /** Returns the environment variables of the process. */
+    public Map<String, String> environment() {
+        return environment;
+    }
+
+    public Path workingDirectory() {
+        return workingDirectory;
+    }
+
+    /** Returns the addresses and the token of this run. */
     public Connection connection() {
+        Connection piped = pipedConnection;
+        if (piped != null) return piped;
         if (options.timeoutSeconds < 1) {
             throw new IllegalArgumentException("--timeout: " + options.timeoutSeconds + " (expected: >= 1)");
         }
-        return connectionSettings()
+        Connection resolved = connectionSettings()
                 .resolve(
                         options.endpoints,
                         options.tokenFile,
                         options.authority,
                         Duration.ofSeconds(options.timeoutSeconds));
+        // A pipe can be read only once.
+        if (resolved.tokenFile() != null && !Files.isRegularFile(resolved.tokenFile())) pipedConnection = resolved;
+        return resolved;
+    }
+
+    /** Returns whether the cluster has a behavior; false if its level cannot be read. */
+    public boolean enables(CompatibilityLevel.Behavior behavior) {
+        return level.isKnownToEnable(behavior);
+    }
+
+    /** Returns whether to print settings as tables and states as words. Scripts may parse the text of earlier versions. */
+    public boolean printsForPeople() {
+        return terminal.interactive() || enables(CompatibilityLevel.Behavior.READABLE_OUTPUT);
+    }
+
+    /** Records that the result is empty, which a misspelled name may explain. */
+    public void markNothingFound() {
+        foundNothing = true;
+    }
+
+    boolean hasFoundNothing() {
+        return foundNothing;
     }
 
     /** Returns the settings of the context that applies to this run. */
@@ -42,7 +105,7 @@ public record CommandContext(
         return new ConnectionSettings(environment, workingDirectory).selectContext(options.context, options.endpoints);
     }
 
-    /** A client for {@link #connection()}. */
+    /** Creates a client for {@link #connection()}. */
     public ApiClient client() {
         return new ApiClient(connection(), warning -> terminal().say("warning: " + warning));
     }
@@ -51,15 +114,16 @@ public record CommandContext(
         return options.output == OutputFormat.json;
     }
 
-    /** A table for whoever looks: as wide as a terminal, and in whole lines for programs that read it. */
+    /** Formats a table. On a terminal, long cells are wrapped. */
     public String show(Table table) {
+        if (table.isEmpty()) markNothingFound();
         // The launcher knows the width.
         return terminal.interactive()
                 ? table.text(Integer.getInteger("attune.columns", HelpLayout.WIDTH))
                 : table.text();
     }
 
-    /** Prints an answer: itself for programs, {@code text} for people. */
+    /** Prints a result: the document with {@code -o json}, otherwise the text. */
     public void answer(JsonNode answer, Supplier<String> text) {
         if (json()) {
             terminal.print(CliJson.pretty(answer));

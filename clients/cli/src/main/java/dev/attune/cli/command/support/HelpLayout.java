@@ -41,7 +41,9 @@ public final class HelpLayout {
                             "file")),
             new Task("Releases", List.of("release", "rollout", "restart", "canary", "change", "promote")),
             new Task("Applications", List.of("instances", "exec", "agent", "metrics", "tune", "application")),
-            new Task("Administration", List.of("server", "console", "cluster", "environment", "user", "token")));
+            new Task(
+                    "Administration",
+                    List.of("server", "console", "cluster", "environment", "login", "user", "token", "audit")));
 
     /** The options that are listed first. */
     private static final Set<String> COMMON = Set.of("-f", "--message", "--dry-run", "--strategy", "--wait");

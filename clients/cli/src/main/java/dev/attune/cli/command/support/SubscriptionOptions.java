@@ -173,7 +173,7 @@ public final class SubscriptionOptions {
         if (config.source() == ConfigSource.NONE) {
             requireAnswer();
             throw new AttuneException(
-                    ErrorCode.UNAVAILABLE, "no configuration: no node answered, and there is no local copy");
+                    ErrorCode.UNAVAILABLE, "no configuration: no node responded, and there is no offline cache");
         }
         return config;
     }

@@ -12,6 +12,7 @@ import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TransferOptions;
 import dev.attune.cli.migration.SkippedFile;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Parameters;
                     + " APP/OVERLAY/FILE, as in orders/default/app.yaml. For ENV/APP, a folder holds the files of that"
                     + " application."
         })
-public final class ApplyCommand extends BaseCommand {
+public final class ApplyCommand extends BaseCommand implements CreatesNames {
     /** The exit code when an environment differs from its source. */
     public static final int DRIFT = 10;
 

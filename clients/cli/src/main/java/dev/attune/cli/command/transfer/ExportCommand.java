@@ -50,7 +50,7 @@ public final class ExportCommand extends BaseCommand {
                 .resolve("export")
                 .query("settings", true)
                 .query("app", application);
-        if (Files.exists(file)) throw new FileAlreadyExistsException(target + " exists already (expected: a new file)");
+        if (Files.exists(file)) throw new FileAlreadyExistsException(target.toString());
         Path part = file.resolveSibling(file.getFileName() + ".part");
         HttpResponse<InputStream> answer = context.client().send(ApiRequest.getBytes(path).stream());
         try (InputStream in = answer.body()) {
@@ -61,10 +61,12 @@ public final class ExportCommand extends BaseCommand {
                     : SourceSystem.ATTUNE
                             .read(ImportOptions.of(environment), part)
                             .skipped();
-            if (files.equals("0"))
+            if (files.equals("0")) {
+                context.markNothingFound();
                 context.terminal()
                         .say("warning: " + environment + (application == null ? "" : "/" + application)
                                 + " does not exist, or has no files that you may read");
+            }
             // A zip that is there is whole.
             Files.move(part, file);
             ObjectNode json = CliJson.object()

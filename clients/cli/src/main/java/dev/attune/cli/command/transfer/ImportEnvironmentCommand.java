@@ -6,6 +6,7 @@ import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TransferOptions;
 import dev.attune.cli.migration.ImportedEnvironment;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "Import an environment from an Attune, Apollo or Nacos export, or a Spring Cloud Config repository.",
             "An earlier form of: attune apply ENV SOURCE --split"
         })
-public final class ImportEnvironmentCommand extends BaseCommand {
+public final class ImportEnvironmentCommand extends BaseCommand implements CreatesNames {
     @Parameters(index = "0", paramLabel = "ENV", description = "The environment to import into.")
     String environment = "";
 

@@ -11,6 +11,7 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.rollout.RolloutCommands;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.output.Progress;
 import dev.attune.model.config.Coordinate;
@@ -238,7 +239,8 @@ final class ProfileTrials {
 
     private static IllegalStateException ended(RolloutInfo rollout) {
         return new IllegalStateException("rollout " + rollout.number() + " ended too early: "
-                + rollout.progress().phase() + ", " + rollout.progress().reason());
+                + ApiWords.READABLE.state(rollout.progress().phase()) + ", "
+                + rollout.progress().reason());
     }
 
     private void abort(ApiPath path) {
@@ -249,7 +251,7 @@ final class ProfileTrials {
             ended = fetchRollout(path.query("wait", LOOK_SECONDS));
         if (!ended.progress().ended())
             throw new IllegalStateException("rollout " + ended.number() + " is still rolling back ("
-                    + ended.progress().phase() + "); see attune rollout show");
+                    + ApiWords.READABLE.state(ended.progress().phase()) + "); see attune rollout show");
     }
 
     private void abortQuietly() {
@@ -260,7 +262,8 @@ final class ProfileTrials {
             client.call(ApiRequest.of("POST", path.resolve("abort").query("message", "profile was stopped")));
         } catch (RuntimeException e) {
             context.terminal()
-                    .say("attune: the rollout could not be aborted, and will roll back by itself: " + e.getMessage());
+                    .say("attune: the rollout could not be aborted, and will roll back automatically: "
+                            + e.getMessage());
         }
     }
 }

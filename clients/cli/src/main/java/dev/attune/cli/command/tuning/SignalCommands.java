@@ -14,6 +14,7 @@ import dev.attune.api.signals.SignalSettingsResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What the fleet measures and logs. */
+/** The commands for the metrics and logs of instances. */
 public final class SignalCommands {
     private static final int POINTS = 60;
 
@@ -104,7 +105,7 @@ public final class SignalCommands {
                     for (var each : metrics)
                         table.row(
                                 each.metric(),
-                                requireNonNullElse(each.kind(), "no history"),
+                                ApiWords.of(context).metricKind(requireNonNullElse(each.kind(), "no history")),
                                 each.series(),
                                 each.instances(),
                                 String.join(",", each.labels()));
@@ -371,21 +372,15 @@ public final class SignalCommands {
                     ? ApiRequest.get(which.path().resolve("settings"))
                     : ApiRequest.json("PUT", which.path().resolve("settings"), mergeOptions());
             context.answer(context.client().call(request, SignalSettingsResponse.class), answer -> {
-                StringBuilder text = new StringBuilder();
-                answer.keep()
-                        .forEach(each -> text.append("keep    ").append(each).append('\n'));
-                answer.targets().entrySet().forEach(each -> text.append("target  ")
-                        .append(each.getKey())
-                        .append(" = ")
-                        .append(each.getValue())
-                        .append('\n'));
-                String by = answer.label();
-                if (!by.isEmpty()) text.append("label   ").append(by).append('\n');
-                if (answer.requests() != null)
-                    text.append("requests ").append(answer.requests()).append('\n');
-                return text.isEmpty()
-                        ? "no settings: a metric has a history once somebody has asked for it\n"
-                        : text.toString();
+                Table table = Table.of("SETTING", "VALUE");
+                answer.keep().forEach(each -> table.row("keep", each));
+                answer.targets().forEach((instance, url) -> table.row("target", instance + " = " + url));
+                if (!answer.label().isEmpty()) table.row("label", answer.label());
+                if (answer.requests() != null) table.row("requests", answer.requests());
+                if (table.isEmpty()) return "no settings: the history of a metric starts with its first query\n";
+                if (context.printsForPeople()) return context.show(table);
+                // Earlier versions have no headings.
+                return table.text().replaceFirst(".*\n", "");
             });
             return 0;
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.ExitCode;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.output.CliJson;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,11 @@ final class RolloutViewTest {
     void line_saysWhereItStandsAndWhy() {
         String rollout = "{\"number\":7,\"phase\":\"STAGE\",\"stage\":2,\"paused\":true,"
                 + "\"states\":{\"OFFERED\":3,\"APPLIED\":1},\"reason\":\"paused by ada\"}";
-        assertThat(RolloutView.line(
-                        CliJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class)))
+        var response = CliJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
+
+        assertThat(RolloutView.line(response, ApiWords.READABLE))
+                .isEqualTo("rollout 7 rolling out at stage 2, paused (3 pending, 1 applied): paused by ada");
+        assertThat(RolloutView.line(response, ApiWords.VERBATIM))
                 .isEqualTo("rollout 7 STAGE stage 2 (paused) OFFERED=3 APPLIED=1: paused by ada");
     }
 

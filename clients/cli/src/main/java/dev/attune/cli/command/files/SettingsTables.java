@@ -1,0 +1,69 @@
+package dev.attune.cli.command.files;
+
+import static dev.attune.api.ApiValues.orEmpty;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.attune.api.settings.EnvironmentSettingsResponse;
+import dev.attune.api.settings.FileSettingsResponse;
+import dev.attune.cli.output.Table;
+import dev.attune.config.settings.DeliveryDefaults;
+import dev.attune.config.settings.TuningBudgets;
+import java.util.List;
+import java.util.Map;
+
+/** Formats settings as tables. Each row has the name of the option that changes it, and shows the default if none is stored. */
+final class SettingsTables {
+    private SettingsTables() {}
+
+    static Table ofFile(FileSettingsResponse settings) {
+        Table table = Table.of("SETTING", "VALUE")
+                .row("public", settings.shared())
+                .row("owner", settings.owner().isEmpty() ? "-" : settings.owner())
+                .row("schema", settings.schema().isEmpty() ? "-" : settings.schema())
+                .row("format", requireNonNullElse(settings.format(), "by file extension"));
+        addEach(table, "tag", settings.tags());
+        addEach(table, "environment-key", orEmpty(settings.environmentKeys()));
+        return table;
+    }
+
+    /** @param checkedByDefault whether the cluster's default strategy is {@code checked} */
+    static Table ofEnvironment(EnvironmentSettingsResponse settings, boolean checkedByDefault) {
+        Table table = Table.of("SETTING", "VALUE").row("approvals", settings.approvals());
+        Map<String, Integer> byApplication = requireNonNullElse(settings.applicationApprovals(), Map.of());
+        addEach(
+                table,
+                "app-approvals",
+                byApplication.entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue())
+                        .toList());
+        addEach(
+                table,
+                "freeze",
+                settings.freezes().stream()
+                        .map(each ->
+                                each.from() + ".." + each.to() + (each.reason().isEmpty() ? "" : " " + each.reason()))
+                        .toList());
+        addEach(table, "emergency-policy", orEmpty(settings.emergencyPolicies()));
+        TuningBudgets defaults = TuningBudgets.DEFAULT;
+        var budgets = requireNonNullElse(
+                settings.tuning(),
+                new EnvironmentSettingsResponse.Tuning(
+                        defaults.changesPerHour(), defaults.applicationChangesPerHour(), defaults.changesInProgress()));
+        return table.row(
+                        "strategy", requireNonNullElse(settings.strategy(), checkedByDefault ? "checked" : "immediate"))
+                .row(
+                        "vote-timeout",
+                        requireNonNullElse(settings.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds()) + " s")
+                .row("restart", Boolean.TRUE.equals(settings.restart()))
+                .row("keep-releases", settings.keepReleases() == 0 ? "all" : settings.keepReleases())
+                .row("keep-days", settings.keepDays())
+                .row("tuning-per-hour", budgets.changesPerHour())
+                .row("tuning-per-app-hour", budgets.applicationChangesPerHour())
+                .row("tuning-in-progress", budgets.changesInProgress());
+    }
+
+    private static void addEach(Table table, String setting, List<String> values) {
+        if (values.isEmpty()) table.row(setting, "-");
+        values.forEach(value -> table.row(setting, value));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.attune.cli.command.support;
+
+import static java.util.Map.entry;
+
+import java.util.Locale;
+import java.util.Map;
+
+/** Translates the constants of the API into the words of the manual and the console. */
+public enum ApiWords {
+    READABLE,
+    /** Leaves the constants as they are, for the scripts of earlier versions. */
+    VERBATIM;
+
+    /** The states whose word is not their name in lower case. */
+    private static final Map<String, String> STATES = Map.ofEntries(
+            // Rollouts
+            entry("PENDING", "starting"),
+            entry("CAN_COMMIT", "validating"),
+            entry("PRE_COMMIT", "preparing"),
+            entry("STAGE", "rolling out"),
+            entry("DO_COMMIT", "committing"),
+            entry("COMMITTED", "completed"),
+            // Instances
+            entry("OFFERED", "pending"),
+            entry("ACCEPTED", "validated"),
+            entry("REVERTED", "on the previous release"),
+            entry("RESTART_PENDING", "waiting for a restart"),
+            // Change requests
+            entry("REVIEW", "pending approval"));
+
+    private static final Map<String, String> METRIC_KINDS =
+            Map.of("level", "gauge", "events", "counter", "distribution", "histogram");
+
+    public static ApiWords of(CommandContext context) {
+        return context.printsForPeople() ? READABLE : VERBATIM;
+    }
+
+    /** Returns the word for the state of a rollout, an instance, a change request or a metric check. */
+    public String state(String name) {
+        if (this == VERBATIM) return name;
+        return STATES.getOrDefault(name, name.toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+
+    /** Returns the API's name for the word of an instance's state, or for that name in any letter case. */
+    public static String parseInstanceState(String word) {
+        return STATES.entrySet().stream()
+                .filter(each -> each.getValue().equalsIgnoreCase(word))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(word.toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns an action of the audit log, named after the command that performs it. */
+    public String action(String name) {
+        if (this == VERBATIM) return name;
+        return switch (name) {
+            case "gray.publish", "gray.change" -> "canary.set";
+            case "gray.promote" -> "canary.release";
+            case "gray.drop" -> "canary.drop";
+            default -> name;
+        };
+    }
+
+    public String metricKind(String name) {
+        return this == VERBATIM ? name : METRIC_KINDS.getOrDefault(name, name);
+    }
+}

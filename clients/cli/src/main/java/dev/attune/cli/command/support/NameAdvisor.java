@@ -1,0 +1,147 @@
+package dev.attune.cli.command.support;
+
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.api.ApiPath;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
+
+/**
+ * Runs a command, and points out misspelled names in its arguments: it suggests a name when nothing is found, and reports an environment or
+ * application that a write has created. It recognizes addresses by the labels of their parameters, such as {@code ENV/APP}.
+ */
+public final class NameAdvisor implements IExecutionStrategy {
+    /** A release can name thousands of files, and each name takes requests. */
+    private static final int ADDRESSES_MAX = 10;
+
+    private final CommandContext context;
+
+    public NameAdvisor(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public int execute(ParseResult parsed) {
+        ParseResult command = parsed;
+        while (command.hasSubcommand()) command = command.subcommand();
+        List<List<String>> addresses = readAddresses(command);
+        boolean creates = command.commandSpec().userObject() instanceof CreatesNames
+                && !command.isUsageHelpRequested()
+                && !context.json();
+        List<List<String>> missing = creates ? findMissingNames(addresses) : List.of();
+        int exit;
+        try {
+            exit = new RunLast().execute(parsed);
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof AttuneException failure) || failure.code() != ErrorCode.NOT_FOUND) throw e;
+            String message = String.valueOf(failure.getMessage()).replaceFirst("\\.?$", ". ");
+            String suggestion = suggest(addresses).orElseThrow(() -> e);
+            throw new ExecutionException(
+                    e.getCommandLine(), message, new AttuneException(failure.code(), message + suggestion, failure));
+        }
+        if (!missing.isEmpty()) reportCreated(missing);
+        else if (context.hasFoundNothing()) suggest(addresses).ifPresent(context.terminal()::say);
+        return exit;
+    }
+
+    private Optional<String> suggest(List<List<String>> addresses) {
+        for (List<String> address : addresses) {
+            Optional<String> meant = new NameSuggester(context).suggest(address);
+            if (meant.isPresent()) return Optional.of("Did you mean " + meant.get() + "?");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the environments that do not exist, and the missing applications of those that do. */
+    private List<List<String>> findMissingNames(List<List<String>> addresses) {
+        try {
+            ApiClient client = context.client().withoutRetries();
+            return addresses.stream()
+                    .map(address -> address.subList(0, Math.min(address.size(), 2)))
+                    .distinct()
+                    .filter(name -> !exists(client, name))
+                    .map(name -> name.size() == 1 || exists(client, name.subList(0, 1)) ? name : name.subList(0, 1))
+                    .distinct()
+                    .toList();
+        } catch (AttuneException | IllegalArgumentException e) {
+            // The command reports the failure, if it meets it too.
+            return List.of();
+        }
+    }
+
+    private void reportCreated(List<List<String>> missing) {
+        try {
+            ApiClient client = context.client().withoutRetries();
+            var suggester = new NameSuggester(context);
+            for (List<String> name : missing)
+                if (exists(client, name))
+                    context.terminal()
+                            .say("created " + (name.size() == 1 ? "environment " : "application ")
+                                    + String.join("/", name)
+                                    + suggester
+                                            .findSimilar(name)
+                                            .map(other -> " (did you mean " + other + "?)")
+                                            .orElse(""));
+        } catch (AttuneException e) {
+            // The write has succeeded, and must not fail for want of a note.
+        }
+    }
+
+    private static boolean exists(ApiClient client, List<String> name) {
+        try {
+            client.get(
+                    name.size() == 1
+                            ? ApiPath.environment(name.get(0))
+                            : ApiPath.application(name.get(0), name.get(1)));
+            return true;
+        } catch (AttuneException e) {
+            if (e.code() == ErrorCode.NOT_FOUND) return false;
+            throw e;
+        }
+    }
+
+    /** Returns the files in options such as {@code --put APP/FILE=LOCAL}, and then the addresses in parameters. */
+    private static List<List<String>> readAddresses(ParseResult command) {
+        List<List<String>> addresses = new ArrayList<>();
+        String first = command.matchedPositionals().stream()
+                .flatMap(each -> each.stringValues().stream())
+                .findFirst()
+                .orElse("");
+        for (ArgSpec option : command.matchedOptionsSet())
+            if (option.paramLabel().startsWith("APP[/OVERLAY]/FILE"))
+                for (String value : option.stringValues())
+                    addresses.add(parse(first + "/" + value.split("[=:]", 2)[0], option.paramLabel(), command));
+        for (ArgSpec parameter : command.matchedPositionalsSet())
+            if (parameter.paramLabel().startsWith("ENV")
+                    || parameter.paramLabel().equals("TARGET"))
+                for (String value : parameter.stringValues())
+                    addresses.add(parse(value, parameter.paramLabel(), command));
+        return addresses.stream()
+                .filter(address -> !address.isEmpty())
+                .limit(ADDRESSES_MAX)
+                .toList();
+    }
+
+    /** Returns no parts for an invalid address, which the command reports. */
+    private static List<String> parse(String text, String label, ParseResult command) {
+        List<String> parts =
+                Stream.of(text.split("/", -1)).filter(part -> !part.isEmpty()).toList();
+        if (parts.size() < 3 || !label.contains("FILE"))
+            return parts.subList(0, Math.min(parts.size(), label.contains("APP") ? 2 : 1));
+        try {
+            Object overlay = command.matchedOptionValue("--overlay", null);
+            return NameSuggester.split(FileAddress.parse(text, Objects.toString(overlay, null)));
+        } catch (AttuneException | IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+}

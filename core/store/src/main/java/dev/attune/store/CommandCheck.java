@@ -36,7 +36,7 @@ public final class CommandCheck {
 
     static void check(Operation operation, int operationsMax) {
         check(operation, operationsMax, 1);
-        if (operation instanceof Operation.Txn txn) {
+        if (operation instanceof Operation.Txn txn && !readsOnly(txn)) {
             writesOf(txn.then());
             writesOf(txn.otherwise());
         }

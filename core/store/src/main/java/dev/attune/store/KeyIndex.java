@@ -4,6 +4,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -29,6 +30,8 @@ final class KeyIndex {
     private final OrderedKeys deleted = new OrderedKeys();
     // Each key once, however often it changes.
     private final Queue<Superseded> superseded = new PriorityQueue<>();
+    // The keys of a load that is in progress, in the order of their creation.
+    private List<KeyHistory> loaded = new ArrayList<>();
     private long heapBytes;
     private long historyBytes;
 
@@ -60,11 +63,7 @@ final class KeyIndex {
         KeyHistory history = byKey.get(key);
         boolean known = history != null;
         boolean lived = history != null && history.live();
-        if (history == null) {
-            history = new KeyHistory(key);
-            byKey.put(key, history);
-            heapBytes += KEY_OVERHEAD_BYTES + key.size();
-        }
+        if (history == null) history = create(key);
         boolean queued = history.droppableFrom() != KeyHistory.NEVER;
         historyBytes -= history.olderBytes();
         history.append(revision, sub, create, version, lease, valueBytes);
@@ -74,6 +73,33 @@ final class KeyIndex {
             ordered(history.live()).add(history);
         }
         if (!queued && history.droppableFrom() != KeyHistory.NEVER) superseded.add(new Superseded(history));
+    }
+
+    /** Returns the history to which a load appends the stored changes of a key. {@link #finishLoading} must follow the last. */
+    KeyHistory load(Bytes key) {
+        KeyHistory history = byKey.get(key);
+        if (history != null) return history;
+        history = create(key);
+        loaded.add(history);
+        return history;
+    }
+
+    /** Orders the loaded keys. Most were created in ascending runs, so one sort costs much less than a search for each change. */
+    void finishLoading() {
+        loaded.sort(Comparator.comparing(KeyHistory::key));
+        for (KeyHistory each : loaded) {
+            ordered(each.live()).addLast(each);
+            historyBytes += each.olderBytes();
+            if (each.droppableFrom() != KeyHistory.NEVER) superseded.add(new Superseded(each));
+        }
+        loaded = new ArrayList<>();
+    }
+
+    private KeyHistory create(Bytes key) {
+        KeyHistory history = new KeyHistory(key);
+        byKey.put(key, history);
+        heapBytes += KEY_OVERHEAD_BYTES + key.size();
+        return history;
     }
 
     private OrderedKeys ordered(boolean ofLiving) {
@@ -125,6 +151,7 @@ final class KeyIndex {
         live.clear();
         deleted.clear();
         superseded.clear();
+        loaded.clear();
     }
 
     /** Receives the address of each compacted change. */

@@ -18,6 +18,8 @@ import java.util.TreeMap;
  */
 final class OrderedKeys {
     private static final int PAGE_KEYS_MAX = 64;
+    // Leaves room, so that the first insertions do not split every page.
+    private static final int FILLED_PAGE_KEYS = 48;
 
     // By the least key that a page may hold. The first is under the empty key, and the only one that may be empty.
     private final NavigableMap<Bytes, List<KeyHistory>> pages = new TreeMap<>();
@@ -35,6 +37,13 @@ final class OrderedKeys {
         int half = page.size() / 2;
         pages.put(found.getKey(), new ArrayList<>(page.subList(0, half)));
         pages.put(page.get(half).key(), new ArrayList<>(page.subList(half, page.size())));
+    }
+
+    /** Adds a key that is greater than all others. */
+    void addLast(KeyHistory history) {
+        List<KeyHistory> page = Objects.requireNonNull(pages.lastEntry()).getValue();
+        if (page.size() < FILLED_PAGE_KEYS) page.add(history);
+        else pages.put(history.key(), new ArrayList<>(List.of(history)));
     }
 
     /** Does nothing when it is not here. */
@@ -92,7 +101,7 @@ final class OrderedKeys {
             Map.Entry<Bytes, List<KeyHistory>> first = pageOf(range.start());
             page = first.getValue();
             at = below(page, range.start());
-            end = range.isUnbounded() ? page.size() : below(page, range.end());
+            end = findEnd();
             // Most ranges end in their first page, which saves two searches of the tree.
             rest = end < page.size()
                     ? Collections.emptyIterator()
@@ -101,6 +110,13 @@ final class OrderedKeys {
                                     : pages.subMap(first.getKey(), false, range.end(), false))
                             .values()
                             .iterator();
+        }
+
+        private int findEnd() {
+            if (range.isUnbounded()) return page.size();
+            // Every write looks for settings, policies and instances, of which there are often none.
+            boolean empty = at == page.size() || page.get(at).key().compareTo(range.end()) >= 0;
+            return empty ? at : below(page, range.end());
         }
 
         private void turn() {

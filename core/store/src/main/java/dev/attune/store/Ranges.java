@@ -23,8 +23,8 @@ final class Ranges {
         if (meter.measuresFirst() && meter.exceeded()) return new OperationResult.Range(List.of(), true, 0);
         List<KeyValue> keys = new ArrayList<>();
         boolean values = range.view() == View.FULL;
-        boolean lazy = values && meter.measuresFirst() && !isSmallKey(range, versions);
         long at = revisionOf(range, versions);
+        boolean lazy = values && meter.measuresFirst() && !isSmallKey(range, versions, at);
         Page page = new Page(
                 range,
                 key -> lazy
@@ -36,10 +36,10 @@ final class Ranges {
     }
 
     /** Returns whether the range is one current key whose value is loaded sooner than it is measured. */
-    private static boolean isSmallKey(Operation.Range range, Versions versions) {
-        if (range.revision() != 0 || !range.range().isSingleKey()) return false;
+    private static boolean isSmallKey(Operation.Range range, Versions versions, long at) {
+        if (!range.range().isSingleKey()) return false;
         KeyHistory history = versions.history(range.range().start());
-        return history == null || history.valueBytes() <= SMALL_VALUE_BYTES;
+        return history == null || (history.modRevision() <= at && history.valueBytes() <= SMALL_VALUE_BYTES);
     }
 
     private static KeyValue load(KeyValue key, Versions versions, long at) {

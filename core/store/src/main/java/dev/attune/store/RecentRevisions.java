@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of the newest revisions, bounded in bytes, so that live watches do not read them back. The revisions held
+ * The changes of the newest revisions, bounded in bytes, so that live watches and reads need not decode them again. The revisions held
  * are contiguous and end at the newest.
  */
 final class RecentRevisions {

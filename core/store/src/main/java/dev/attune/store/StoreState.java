@@ -132,6 +132,7 @@ final class StoreState {
         StateHash found = hash();
         if (recorded != null && !found.equals(recorded))
             throw new DamagedStateException("state hash: " + found + " (expected: " + recorded + ", as recorded)");
+        versions.finishLoading();
         requests.finishLoading();
     }
 

@@ -141,6 +141,8 @@ final class Versions {
     }
 
     KeyValue read(long at, int sub) {
+        RecentRevisions.RevisionChanges decoded = recent.get(at);
+        if (decoded != null) return decoded.changes().get(sub);
         Bytes record = revisions.get(at, sub);
         if (record == null) throw SealedRecord.damaged(at, sub);
         return ChangeRecord.decode(record, at, sub);
@@ -221,25 +223,25 @@ final class Versions {
         storedBytes = 0;
     }
 
-    /** Indexes a change found in the store; the leases must be known by now. */
+    /** Indexes a change found in the store; the leases must be known by now. {@link #finishLoading} follows the last. */
     void load(long at, int sub, Bytes record) {
         KeyValue change = ChangeRecord.withoutValue(record, at, sub);
         if (at > revision) throw new DamagedStateException("record at revision " + at + ": after " + revision);
         hash.add(at, sub, record.unsafeArray(), record.size());
         storedBytes += record.size();
-        KeyHistory history = index.get(change.key());
-        leases.move(
-                history == null ? change.key() : history.key(),
-                history == null ? 0 : history.leaseId(),
-                change.leaseId());
-        index.append(
-                change.key(),
+        KeyHistory history = index.load(change.key());
+        leases.move(history.key(), history.leaseId(), change.leaseId());
+        history.append(
                 at,
                 sub,
                 change.createRevision(),
                 change.version(),
                 change.leaseId(),
                 record.size() - ChangeRecord.sizeWithoutValue(change));
+    }
+
+    void finishLoading() {
+        index.finishLoading();
     }
 
     /** Returns whether {@link #requireReadable} accepts the revision. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.RequestId;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -106,6 +107,20 @@ final class DamageTest {
         swapped.put(2, 0, swapped.get(3, 0));
         swapped.put(3, 0, two);
         assertRefused(swapped);
+    }
+
+    @Test
+    @DisplayName("G7: a record that is damaged later is served from memory while it is recent, and refused afterwards")
+    void recordDamagedWhileOpen_isNeverReturned() {
+        Store store = Store.open(new InMemoryRevisionStore(), StoreOptions.withRecentBytes(1_000));
+        Operation read = Operation.Range.of(KeyRange.key(Bytes.utf8("a")));
+        store.apply(1, put("a", "value"));
+        CommandResult intact = store.read(read);
+        store.revisionStore().put(store.revision(), 0, Bytes.utf8("garbage"));
+
+        assertThat(store.read(read)).isEqualTo(intact);
+        for (int i = 2; i < 10; i++) store.apply(i, put("b", "value" + i));
+        assertThatThrownBy(() -> store.read(read)).isInstanceOf(DamagedStateException.class);
     }
 
     @Property(tries = 2000, seed = "4711")

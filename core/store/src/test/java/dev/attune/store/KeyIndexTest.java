@@ -49,6 +49,31 @@ final class KeyIndexTest {
     }
 
     @Test
+    void loadedKeys_areOrderedAndCanBeChangedAndCompacted() {
+        List<String> expected = new ArrayList<>();
+        for (int i = 0; i < 500; i++) {
+            String key = "k" + (i * 7 % 500);
+            revision++;
+            index.load(Bytes.utf8(key)).append(revision, 0, revision, 1, 0, 0);
+            if (i % 3 == 0) index.load(Bytes.utf8(key)).append(++revision, 0, 0, 0, 0, 0);
+            else expected.add(key);
+        }
+        index.finishLoading();
+        assertThat(keys(index.all(ALL))).hasSize(500).isSorted();
+        assertThat(index.historyBytes()).isPositive();
+
+        for (String each : List.of("b", "k250x", "y")) {
+            put(each);
+            expected.add(each);
+        }
+        index.compact(revision, (at, sub) -> {});
+
+        assertThat(keys(index.all(ALL))).isSorted().containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(index.liveCount(ALL)).isEqualTo(expected.size());
+        assertThat(index.historyBytes()).isZero();
+    }
+
+    @Test
     void compaction_forgetsDeletedKeysAndKeepsLivingOnes() {
         put("a");
         put("b");

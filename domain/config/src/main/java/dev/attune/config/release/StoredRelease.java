@@ -78,6 +78,7 @@ public record StoredRelease(
 
     /** Returns the IDs of the encryption keys that the content and its references need. */
     public Set<String> findEncryptionKeyIds() {
+        if (bindings.isEmpty() && !SecretSyntax.mayHaveEncrypted(release.text())) return Set.of();
         return Stream.concat(Stream.of(TextFile.shown(release.text())), bindings.values().stream())
                 .flatMap(each -> SecretSyntax.ENCRYPTED.matcher(each).results())
                 .map(secret -> secret.group(1))

@@ -83,6 +83,7 @@ public final class ReplicatedKeyspace implements Keyspace {
     private final Histogram writeTimes = new Histogram();
     private final WriteAdmission admission;
     private final ReadAdmission reads;
+    private volatile @Nullable KnownLevel knownLevel;
 
     /** What may forbid a write before it is proposed. */
     public record WriteRules(Quarantine quarantine, FullDiskRule room, FullHeapRule heap, ReplicaMonitor replica) {}
@@ -217,8 +218,21 @@ public final class ReplicatedKeyspace implements Keyspace {
 
     @Override
     public CompatibilityLevel compatibilityLevel() {
-        return host.inspect(store -> StoredLevel.read(range ->
-                ((OperationResult.Range) KeyspaceClient.present(store.read(Operation.Range.of(range)))).keyValues()));
+        KnownLevel known = knownLevel;
+        if (known == null || known.revision != host.revision()) {
+            known = host.inspect(KnownLevel::read);
+            knownLevel = known;
+        }
+        return known.level;
+    }
+
+    /** The compatibility level at one revision. Every write asks for it several times. */
+    private record KnownLevel(long revision, CompatibilityLevel level) {
+        static KnownLevel read(Store store) {
+            return new KnownLevel(store.revision(), StoredLevel.read(range -> ((OperationResult.Range)
+                            KeyspaceClient.present(store.read(Operation.Range.of(range))))
+                    .keyValues()));
+        }
     }
 
     @Override

@@ -22,10 +22,12 @@ import dev.attune.model.session.ServerFrameCodec;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.MalformedException;
+import dev.attune.services.concurrent.BatchingExecutor;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.publish.PublishService;
 import dev.attune.services.publish.WriteOptions;
@@ -45,7 +47,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -69,6 +70,9 @@ final class ServerSession implements ClientFrame.Handler {
     private static final int PENDING_CALL_BYTES = 768;
     private static final int FRAME_OBJECTS_MAX = 150_000;
     private static final int UNCOUNTED_LEASE_CALLS = 16;
+    // Commits that start together share their fsync and their response. In larger batches, planning and committing
+    // would no longer overlap.
+    private static final int COMMIT_BATCH_MAX = 16;
     private static final short STATUS_MALFORMED = 1007;
     private static final short STATUS_POLICY = 1008;
     private static final short STATUS_TRY_LATER = 1013;
@@ -82,7 +86,7 @@ final class ServerSession implements ClientFrame.Handler {
     private final Context loop;
     private final SubscriptionThrottle throttle;
     private final TopologyNotices notices;
-    private final Executor planner;
+    private final BatchingExecutor planner;
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicInteger leaseCalls = new AtomicInteger();
     private final ConcurrentHashMap<Long, Feed> feeds = new ConcurrentHashMap<>();
@@ -109,7 +113,9 @@ final class ServerSession implements ClientFrame.Handler {
         this.principal = principal;
         this.outbox =
                 new FrameOutbox(socket, loop, this::drained, services.memory().responses());
-        this.planner = new OrderedExecutor(services.workers(), e -> LOG.error("event=session-call-failed", e));
+        this.planner = new BatchingExecutor(
+                new OrderedExecutor(services.workers(), e -> LOG.error("event=session-call-failed", e)),
+                COMMIT_BATCH_MAX);
         this.notices = new TopologyNotices(services.topology(), outbox, socket.subProtocol());
     }
 
@@ -254,8 +260,8 @@ final class ServerSession implements ClientFrame.Handler {
     }
 
     /**
-     * Waking a thread costs more than planning a small file. So one thread plans this session's small files in turn, and does not wait for
-     * their commits. Only a large file, or a write that needs more than one attempt, gets a thread of its own.
+     * Waking a thread costs more than planning a small file. So one thread plans this session's small files in turn, starts their commits
+     * in batches, and does not wait for them. Only a large file, or a write that needs more than one attempt, gets a thread of its own.
      */
     private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame) {
         PublishService publisher = services.files().publisher();
@@ -264,8 +270,9 @@ final class ServerSession implements ClientFrame.Handler {
                 .publish(principal, frame.file(), frame.text(), options)
                 .awaitEnd();
         if (frameBytes > MemoryPool.SMALL_BYTES) return onWorker(publish);
-        return runOn(planner, () -> publisher.tryPublish(principal, frame.file(), frame.text(), options))
-                .thenCompose(commit -> commit)
+        return planner.submit(
+                        () -> runAsRequest(() -> publisher.tryPublish(principal, frame.file(), frame.text(), options)))
+                .thenCompose(Transactions.PendingCommit::start)
                 .thenCompose(
                         done -> done.map(CompletableFuture::completedFuture).orElseGet(() -> onWorker(publish)));
     }
@@ -537,11 +544,10 @@ final class ServerSession implements ClientFrame.Handler {
 
     private <T> CompletableFuture<T> onWorker(Supplier<T> call) {
         if (services.workers() instanceof WorkerPool pool) pool.requireRoom();
-        return runOn(services.workers(), call);
+        return CompletableFuture.supplyAsync(() -> runAsRequest(call), services.workers());
     }
 
-    private <T> CompletableFuture<T> runOn(Executor executor, Supplier<T> call) {
-        return CompletableFuture.supplyAsync(
-                () -> new RequestMemory(services.memory(), () -> false).run(call), executor);
+    private <T> T runAsRequest(Supplier<T> call) {
+        return new RequestMemory(services.memory(), () -> false).run(call);
     }
 }

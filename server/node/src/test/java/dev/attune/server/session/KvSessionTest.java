@@ -349,6 +349,25 @@ class KvSessionTest {
     }
 
     @Test
+    void manyPublishesAtOnce_eachGetTheirOwnOutcome() {
+        try (AttuneClient client = client("publisher")) {
+            // Every tenth names a base release that does not exist.
+            var calls = IntStream.range(0, 50)
+                    .mapToObj(i -> client.files()
+                            .publish(
+                                    new Coordinate("prod", "many", "default", i + ".properties"),
+                                    b("a=" + i),
+                                    "",
+                                    i % 10 == 9 ? 7 : 0))
+                    .toList();
+            for (int i = 0; i < calls.size(); i++) {
+                if (i % 10 == 9) assertThatThrownBy(calls.get(i)::join).hasMessageContaining("base release");
+                else assertThat(calls.get(i).join().release().text()).isEqualTo(b("a=" + i));
+            }
+        }
+    }
+
+    @Test
     void publishAndRollBack_makeNumberedReleases() {
         Coordinate file = new Coordinate("prod", "orders", "default", "a.properties");
         try (AttuneClient client = client("publisher")) {

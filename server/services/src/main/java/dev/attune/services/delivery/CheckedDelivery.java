@@ -80,7 +80,8 @@ public final class CheckedDelivery implements InstanceDelivery {
 
     @Override
     public Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        return rollouts.selectWrites(view, findEnvironment(plan), plan.findRunningRollouts());
+        Set<Long> running = plan.findRunningRollouts();
+        return running.isEmpty() ? running : rollouts.selectWrites(view, findEnvironment(plan), running);
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class StoreView {
     }
 
     public Optional<KeyValue> get(Bytes key) {
-        return range(KeyRange.key(key)).stream().findFirst();
+        return first(range(KeyRange.key(key)));
     }
 
     /** Returns the keys in the given order, with null for one that does not exist. */
@@ -65,9 +65,12 @@ public final class StoreView {
 
     /** Returns the first key of a range, without reading its value. */
     public Optional<Bytes> firstKey(KeyRange range) {
-        return find(Operation.Range.of(range).withLimit(1).withView(Operation.View.KEYS_ONLY)).stream()
-                .findFirst()
+        return first(find(Operation.Range.of(range).withLimit(1).withView(Operation.View.KEYS_ONLY)))
                 .map(KeyValue::key);
+    }
+
+    private static Optional<KeyValue> first(List<KeyValue> found) {
+        return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
     }
 
     private List<KeyValue> find(Operation.Range range) {

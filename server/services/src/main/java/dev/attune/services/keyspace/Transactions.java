@@ -65,11 +65,18 @@ public final class Transactions {
         }
     }
 
-    /**
-     * Makes the first attempt of {@link #runOptimistically}, but does not wait for its commit. Completes with nothing if the attempt was
-     * refused or overtaken, or would have to wait. Nothing was written then, and the caller must run the code in the ordinary way.
-     */
-    public <T> CompletableFuture<Optional<T>> tryWithoutWaiting(Function<StoreView, Commit<T>> code) {
+    /** An attempt that is planned, and that the caller commits when it chooses. */
+    @FunctionalInterface
+    public interface PendingCommit<T> {
+        /**
+         * Starts the commit; does not block. Completes with nothing if the attempt was refused or overtaken, or would have had to wait.
+         * Nothing was written then, and the caller must run the code in the ordinary way.
+         */
+        CompletableFuture<Optional<T>> start();
+    }
+
+    /** Plans the first attempt of {@link #runOptimistically}, and leaves its commit to the caller. */
+    public <T> PendingCommit<T> tryWithoutWaiting(Function<StoreView, Commit<T>> code) {
         StoreView view = new StoreView(store, ReadLevel.atLeast(newestCommit.get()), System.nanoTime());
         view.forbidWaiting();
         Commit<T> commit;
@@ -78,16 +85,20 @@ public final class Transactions {
             ListLimit.requireRoom(store, commit.writes());
         } catch (StoreView.OutdatedException | AttuneException e) {
             if (view.hasWritten() && e instanceof AttuneException) throw e;
-            return CompletableFuture.completedFuture(Optional.empty());
+            return withoutCommit(Optional.empty());
         }
-        if (commit.writes().isEmpty()) return CompletableFuture.completedFuture(Optional.of(commit.runIn(view)));
+        if (commit.writes().isEmpty()) return withoutCommit(Optional.of(commit.runIn(view)));
         Operation.Txn txn = new Operation.Txn(commit.conditions(), commit.writes(), List.of());
-        if (!TxnWriter.fitsOneCommand(txn)) return CompletableFuture.completedFuture(Optional.empty());
-        return store.async().run(txn).thenApply(done -> {
+        if (!TxnWriter.fitsOneCommand(txn)) return withoutCommit(Optional.empty());
+        return () -> store.async().run(txn).thenApply(done -> {
             if (!done.succeeded()) return Optional.empty();
             newestCommit.accumulateAndGet(done.revision(), Math::max);
             return Optional.of(commit.result().apply(done.revision()));
         });
+    }
+
+    private static <T> PendingCommit<T> withoutCommit(Optional<T> result) {
+        return () -> CompletableFuture.completedFuture(result);
     }
 
     private <T> T run(ReadLevel firstLevel, boolean optimistic, Function<StoreView, T> code) {

@@ -7,9 +7,9 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +28,14 @@ public record PlannedWrites(
     /** Returns these writes together with others. */
     public PlannedWrites with(List<Compare> moreConditions, List<Operation> moreOperations) {
         return new PlannedWrites(
-                moves,
-                Stream.concat(conditions.stream(), moreConditions.stream()).toList(),
-                Stream.concat(operations.stream(), moreOperations.stream()).toList(),
-                failures,
-                rollout);
+                moves, concat(conditions, moreConditions), concat(operations, moreOperations), failures, rollout);
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        if (second.isEmpty()) return first;
+        List<T> all = new ArrayList<>(first);
+        all.addAll(second);
+        return List.copyOf(all);
     }
 
     public PlannedWrites byRollout(RolloutId id) {

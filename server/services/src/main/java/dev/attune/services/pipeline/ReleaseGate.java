@@ -168,10 +168,12 @@ public final class ReleaseGate {
         private final Plan plan;
 
         private final List<String> warnings;
+        private final List<FileSnapshot> files;
 
         private AdmittedPlan(Plan plan, List<String> warnings) {
             this.plan = plan;
             this.warnings = warnings;
+            this.files = plan.files().stream().map(Plan.PlannedEdit::snapshot).toList();
         }
 
         /** Returns whether the write is an emergency release, or only undoes the last release of each of its files. */
@@ -205,7 +207,7 @@ public final class ReleaseGate {
 
         /** Returns the stored state of the files, which all belong to one environment. */
         public List<FileSnapshot> files() {
-            return plan.files().stream().map(Plan.PlannedEdit::snapshot).toList();
+            return files;
         }
 
         Plan unwrap() {

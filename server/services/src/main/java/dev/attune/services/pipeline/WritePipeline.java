@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -101,8 +100,8 @@ public final class WritePipeline {
         });
     }
 
-    /** Makes the first attempt of {@link #write}, unless instances must vote; see {@link Transactions#tryWithoutWaiting}. */
-    public CompletableFuture<Optional<PublishResult>> tryWrite(
+    /** Plans the first attempt of {@link #write}, unless instances must vote; see {@link Transactions#tryWithoutWaiting}. */
+    public Transactions.PendingCommit<PublishResult> tryWrite(
             FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
         return transactions.tryWithoutWaiting(
                 view -> planOne(view, edit, metadata, attached, strategy).toCommit());

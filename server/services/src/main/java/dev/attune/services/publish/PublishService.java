@@ -14,6 +14,7 @@ import dev.attune.services.imports.DependencyCheck;
 import dev.attune.services.imports.StaleReferences;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.CheckResult;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PublishResult;
@@ -24,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +60,8 @@ public final class PublishService {
                 options.strategy());
     }
 
-    /** Releases a whole content without waiting for the commit. Completes with nothing if the caller must use {@link #publish} instead. */
-    public CompletableFuture<Optional<PublishResult>> tryPublish(
+    /** Plans the release of a whole content. Its commit completes with nothing if the caller must use {@link #publish} instead. */
+    public Transactions.PendingCommit<PublishResult> tryPublish(
             Principal caller, Coordinate file, Bytes content, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
         return pipeline.tryWrite(

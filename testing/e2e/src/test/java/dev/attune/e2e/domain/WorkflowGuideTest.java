@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the commands of the guide, and takes the ID of the change from the webhook. */
 @Tag("full")
 final class WorkflowGuideTest extends SharedNodeFixture {
-    private static final String PAGE = "docs/use/workflow.md";
+    private static final String PAGE = "docs/use/promotion.md";
 
     @Test
     void pullRequest_reachesProductionOnceAndOnlyAfterTheAnnouncedApproval() throws Exception {
@@ -23,11 +23,13 @@ final class WorkflowGuideTest extends SharedNodeFixture {
         List<String> outputs = new ArrayList<>();
         try (RecordingReceiver receiver = new RecordingReceiver()) {
             write("reviews.url", receiver.origin() + "/reviews");
-            for (String line : Files.readAllLines(Page.root().resolve(PAGE))) {
+            ok("notify allow " + receiver.origin());
+            for (String line : Files.readAllLines(Page.root().resolve(PAGE)).stream()
+                    .map(String::strip)
+                    .toList()) {
                 if (!line.startsWith("attune ")) continue;
                 String command = line.substring("attune ".length())
                         .replace("'", "")
-                        .replace("$RECEIVER", receiver.origin())
                         .replace("--token-file ", "--token-file " + directory + "/");
                 if (command.contains("$CHANGE")) {
                     Centre.until("the approval is announced", () -> !receiver.bodies()
@@ -39,9 +41,16 @@ final class WorkflowGuideTest extends SharedNodeFixture {
                                     .at("/labels/change")
                                     .asText());
                 }
+                if (command.startsWith("promote "))
+                    ok("notify set prod/reviews --type webhook --url-file reviews.url --events approval-waiting");
                 outputs.add(ok(command));
             }
         }
+        // A second run of the pipeline changes nothing.
+        String token = " --token-file " + directory + "/pipeline.token";
+        outputs.add(ok("apply staging config --prune" + token));
+        outputs.add(ok("promote staging/orders prod --prune" + token));
+        outputs.add(ok("apply staging config --prune --check" + token));
 
         assertThat(String.join("\n", outputs))
                 .containsSubsequence(

@@ -5,8 +5,8 @@ import com.sun.net.httpserver.HttpServer;
 import dev.attune.cli.AttuneCli;
 import dev.attune.cli.output.Terminal;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,21 +14,27 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
 
-/** Runs commands for {@code attune.sh} in this process, so that a page full of them costs the start of one JVM. */
+/** Runs the commands of {@code attune.sh} in one JVM, which saves a JVM start for each. */
 final class CommandDesk {
     private static final int OK = 200;
 
     private CommandDesk() {}
 
-    /** Serves at the port that is given, in the folder in which it was started. */
+    /** Listens on the given port. Commands run in the working directory of this process. */
     public static void main(String[] arguments) throws IOException {
         HttpServer server = HttpServer.create(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0])), 0);
         server.createContext("/", CommandDesk::run);
+        server.setExecutor(Executors.newCachedThreadPool());
         server.start();
+        System.out.println("ready");
     }
 
     private static void run(HttpExchange exchange) throws IOException {
@@ -39,16 +45,32 @@ final class CommandDesk {
             variables.put(parts[0], parts[1]);
         }
         var input = new ByteArrayInputStream(exchange.getRequestBody().readAllBytes());
-        var said = new ByteArrayOutputStream();
-        var out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        Queue<String> replay = new ConcurrentLinkedQueue<>();
         int exit = AttuneCli.run(
                 arguments.toArray(String[]::new),
-                new Terminal(input, out, System.err, false),
+                new Terminal(input, record(replay, 1), record(replay, 2), false),
                 variables,
                 Path.of("").toAbsolutePath());
-        exchange.sendResponseHeaders(OK + exit, said.size() == 0 ? -1 : said.size());
-        exchange.getResponseBody().write(said.toByteArray());
+        exchange.sendResponseHeaders(OK, 0);
+        exchange.getResponseBody().write((String.join("", replay) + "exit " + exit).getBytes(StandardCharsets.UTF_8));
         exchange.close();
+    }
+
+    /** Returns a stream that appends shell commands, which write the same bytes to a file descriptor. */
+    private static PrintStream record(Queue<String> replay, int descriptor) {
+        HexFormat escapes = HexFormat.of().withPrefix("\\x");
+        var stream = new OutputStream() {
+            @Override
+            public void write(int value) {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                replay.add("printf '" + escapes.formatHex(bytes, offset, offset + length) + "' >&" + descriptor + "\n");
+            }
+        };
+        return new PrintStream(stream, true, StandardCharsets.UTF_8);
     }
 
     private static List<String> decoded(HttpExchange exchange, String header) {

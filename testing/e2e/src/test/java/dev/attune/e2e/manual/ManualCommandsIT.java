@@ -2,12 +2,16 @@ package dev.attune.e2e.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.consensus.MemberId;
 import dev.attune.e2e.guarded.OrdersProcess;
 import dev.attune.harness.node.ClassArchive;
+import dev.attune.harness.process.FileTrees;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
 import dev.attune.harness.process.RunningProcess;
 import dev.attune.ports.Ports;
+import dev.attune.server.node.AttuneNode;
+import dev.attune.server.options.NodeOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +24,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,13 +39,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Follows each page of the manual as a reader does: in an empty folder, with a node of its own, one command after the
- * other in one shell. Each must end with 0; one that goes on until it is ended must still be there when the page is over.
- * {@code -Dmanual.pages=REGEX} selects pages by their paths.
+ * Follows each page of the manual as a reader does: in an empty folder, with a new node, one command after the other in
+ * one shell. Each command must exit with code 0, or with the code in its comment, and print what the page shows. A
+ * long-running one must still run at the end. {@code -Dmanual.pages=REGEX} selects pages by their paths.
  */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ManualCommandsIT {
-    /** What is not run here, by how it begins, and why. */
+    /** The prefixes of commands that are not run, with the reason. */
     private static final Map<String, String> LEFT_OUT = Map.ofEntries(
             Map.entry("mvn verify", "runs this test"),
             Map.entry("mvn install", "builds the project"),
@@ -49,23 +59,16 @@ final class ManualCommandsIT {
                     "loads the machine for minutes; CampaignIT and GuardedServiceIT are short ones"),
             Map.entry("attune demo", "takes minutes, and ports of its own choice"),
             Map.entry("./attune demo", "takes minutes, and ports of its own choice"),
-            Map.entry("./attune simulate", "takes a while; SimulationTest runs the same"),
-            Map.entry(
-                    "attune release prod --put orders/app.yaml=app.yaml --strategy progressive --stage 2:180",
-                    "judges what instances measure for minutes; GuardedServiceIT does"),
-            Map.entry(
-                    "attune release prod --put orders/app.yaml=app.yaml --strategy staged --stage 2:180",
-                    "judges what instances measure for minutes; GuardedServiceIT does"),
-            Map.entry("attune import-env prod", "needs the export of another product; EstateIT has some"));
+            Map.entry("./attune simulate", "takes a while; SimulationTest runs the same"));
 
-    /** What goes on until it is ended, by how it begins, and what it says once it is at work; empty for nothing. */
+    /** The prefixes of long-running commands, with a pattern for the output that shows that they are ready. */
     private static final Map<String, String> LASTING = Map.of(
             "attune server",
             "^ready",
             "java ",
             "^greeting: ",
             "ATTUNE_TOKEN_FILE=$PWD/orders.token java ",
-            "Started Shop",
+            "ACCEPTING_TRAFFIC",
             "attune application watch",
             "",
             "attune watch",
@@ -73,7 +76,7 @@ final class ManualCommandsIT {
             "curl -N",
             "");
 
-    /** What stands in the manual for something that is elsewhere here. */
+    /** Paths and commands of the manual, with their replacements in this test. */
     private static final Map<String, String> ELSEWHERE = Map.of(
             "./attune ",
             "attune ",
@@ -83,16 +86,51 @@ final class ManualCommandsIT {
             "",
             "mvn -f shop/pom.xml spring-boot:run",
             "java -cp shop/src/main/resources:"
-                    + OrdersProcess.BUILT.toAbsolutePath().normalize() + "/* shop/src/main/java/shop/Shop.java");
+                    + OrdersProcess.BUILT.toAbsolutePath().normalize() + "/* shop/src/main/java/shop/Shop.java"
+                    + " --logging.level.org.springframework.boot.availability=debug");
 
     private static final String SHOP_PORT = "server.port=8080";
     private static final Pattern LOOPBACK = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
 
+    private static final Pattern EXIT_CODE = Pattern.compile("# exits with code (\\d+)$");
+
+    /** The working directory of {@link CommandDesk}. All pages share that JVM, so the folder is emptied for each. */
+    @TempDir
+    static Path folder;
+
+    @TempDir
+    static Path scripts;
+
+    private static final int DESK_PORT = Ports.free();
+    private static @Nullable RunningProcess desk;
+
     private final Map<String, Integer> ports = new HashMap<>();
+
+    @BeforeAll
+    static void startDesk() throws Exception {
+        Path attune = Files.writeString(scripts.resolve("attune"), resource("attune.sh"));
+        Files.setPosixFilePermissions(attune, PosixFilePermissions.fromString("rwx------"));
+        desk = bash(Map.of()).arguments(attune.toString(), "command-desk").start();
+        desk.awaitLine("ready", Duration.ofMinutes(4));
+    }
+
+    @AfterAll
+    static void stopDesk() throws Exception {
+        if (desk != null) desk.close();
+    }
+
+    @BeforeEach
+    void emptyFolder() throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.toList()) FileTrees.delete(entry);
+        }
+    }
 
     static Stream<Named<Page>> pages() throws IOException {
         Pattern selected = Pattern.compile(System.getProperty("manual.pages", ""));
         return Page.all().stream()
+                // TuningGuideIT follows this page, with a service under load.
+                .filter(page -> !page.name().equals("docs/use/tuning.md"))
                 .filter(page -> selected.matcher(page.name()).find())
                 .filter(page -> page.commands().stream().anyMatch(ManualCommandsIT::isRun))
                 .map(page -> Named.of(page.name(), page));
@@ -104,30 +142,54 @@ final class ManualCommandsIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("pages")
-    void everyCommandOfAPage_works(Page page, @TempDir Path folder) throws Exception {
+    void everyCommandOfAPage_works(Page page) throws Exception {
         for (Map.Entry<String, String> each : page.files().entrySet()) {
             Path file = folder.resolve(each.getKey());
             Files.createDirectories(file.getParent());
             Files.writeString(file, here(each.getValue()));
         }
-        Path attune = Files.writeString(folder.resolve("attune"), resource("attune.sh"));
-        Files.setPosixFilePermissions(attune, PosixFilePermissions.fromString("rwx------"));
-        Files.writeString(folder.resolve("page.sh"), script(page.commands()));
-        int desk = Ports.free();
-        try (RunningProcess commands =
-                bash(folder, desk).arguments("attune", "command-desk").start()) {
-            ProcessResult result = bash(folder, desk)
-                    .arguments("page.sh")
-                    .timeout(Duration.ofMinutes(4))
-                    .run();
-            assertThat(result.code()).as(result.text() + commands.lastLines()).isZero();
+        Files.writeString(scripts.resolve("page.sh"), script(page.commands()));
+        // A page that does not start a node is read by somebody who has one.
+        if (page.commands().stream().map(this::here).anyMatch(each -> each.startsWith("attune server --listen"))) {
+            runScript();
+        } else {
+            var options =
+                    NodeOptions.single(new MemberId("n1"), folder.resolve("attune-data"), port("7420"), port("7421"));
+            try (AttuneNode node = AttuneNode.start(options, cause -> {})) {
+                node.ready().get(2, TimeUnit.MINUTES);
+                runScript();
+            }
         }
+        checkOutputs(page);
     }
 
-    private ProcessLauncher bash(Path folder, int desk) {
-        Map<String, String> variables = new HashMap<>();
+    private void runScript() throws Exception {
+        ProcessResult result = bash(Map.of("ATTUNE_ENDPOINTS", here("127.0.0.1:7420")))
+                .arguments(scripts.resolve("page.sh").toString())
+                .timeout(Duration.ofMinutes(4))
+                .run();
+        assertThat(result.code()).as(result.text()).isZero();
+    }
+
+    private static void checkOutputs(Page page) throws IOException {
+        List<String> differences = new ArrayList<>();
+        for (ExpectedOutput expected : page.outputs()) {
+            if (!isRun(page.commands().get(expected.lastCommand()))) continue;
+            var actual = new StringBuilder();
+            for (int i = expected.firstCommand(); i <= expected.lastCommand(); i++)
+                if (isRun(page.commands().get(i)))
+                    actual.append(Files.readString(folder.resolve(i + ".log"))).append('\n');
+            expected.findMissingLine(actual.toString())
+                    .ifPresent(
+                            line -> differences.add("The page shows:\n" + line + "\nThe commands print:\n" + actual));
+        }
+        assertThat(differences).as("output in %s", page.name()).isEmpty();
+    }
+
+    private static ProcessLauncher bash(Map<String, String> more) {
+        Map<String, String> variables = new HashMap<>(more);
         String java = Path.of(System.getProperty("java.home"), "bin").toString();
-        variables.put("PATH", String.join(":", folder.toString(), java, System.getenv("PATH")));
+        variables.put("PATH", String.join(":", scripts.toString(), java, System.getenv("PATH")));
         variables.put("HOME", folder.toString());
         variables.put("JDK_JAVA_OPTIONS", "-Duser.home=" + folder);
         variables.put("CLASSPATH", System.getProperty("java.class.path"));
@@ -135,8 +197,7 @@ final class ManualCommandsIT {
         variables.put("SERVER_JVM", String.join(" ", ClassArchive.ofServer().jvm()));
         variables.put("CLI_CLASSES", ClassArchive.ofCommandLine().classPath());
         variables.put("CLI_JVM", String.join(" ", ClassArchive.ofCommandLine().jvm()));
-        variables.put("COMMAND_DESK", Integer.toString(desk));
-        variables.put("ATTUNE_ENDPOINTS", here("127.0.0.1:7420"));
+        variables.put("COMMAND_DESK", Integer.toString(DESK_PORT));
         return ProcessLauncher.of("bash").in(folder).environment(variables);
     }
 
@@ -146,19 +207,13 @@ final class ManualCommandsIT {
         }
     }
 
-    /** The page as a script. What was started is waited for before the next command. */
+    /** Returns the page as a script, which waits for long-running commands to be ready before it continues. */
     private String script(List<String> commands) throws IOException {
-        List<String> steps = new ArrayList<>(commands.stream()
-                .filter(ManualCommandsIT::isRun)
-                .map(this::here)
-                .toList());
-        // A page that does not tell how to start a node is read by somebody who has one, and something in it.
-        if (steps.stream().noneMatch(each -> each.startsWith("attune server --listen")))
-            steps.addAll(
-                    0, List.of(here("attune server"), "attune put prod/shop/application.yaml --text 'open: true'"));
         StringBuilder script = new StringBuilder(resource("steps.sh"));
-        for (int i = 0; i < steps.size(); i++) {
-            String step = steps.get(i);
+        for (int i = 0; i < commands.size(); i++) {
+            if (!isRun(commands.get(i))) continue;
+            String step = here(commands.get(i));
+            Matcher exitCode = EXIT_CODE.matcher(step);
             String sign = LASTING.keySet().stream()
                     .filter(step::startsWith)
                     .findFirst()
@@ -167,7 +222,7 @@ final class ManualCommandsIT {
             // The first nodes of a cluster wait for each other.
             if (sign == null || !step.contains("--config")) script.append("settled\n");
             script.append("{\n").append(step).append("\n} > ").append(i).append(".log 2>&1 ");
-            if (sign == null) script.append("|| fail ").append(i);
+            if (sign == null) script.append("; expect " + (exitCode.find() ? exitCode.group(1) : "0") + " " + i);
             else
                 script.append("& start ").append(i).append(" $! '").append(sign).append('\'');
             script.append(" ").append(quoted(step)).append('\n');
@@ -179,7 +234,7 @@ final class ManualCommandsIT {
         return "'" + text.replace("'", "'\\''") + "'";
     }
 
-    /** The text with free ports, and for the folders of this test. */
+    /** Returns the text with the ports and folders of this test. */
     private String here(String text) {
         String here = text;
         for (Map.Entry<String, String> each : ELSEWHERE.entrySet()) here = here.replace(each.getKey(), each.getValue());

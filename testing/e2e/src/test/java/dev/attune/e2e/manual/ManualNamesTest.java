@@ -191,7 +191,8 @@ final class ManualNamesTest {
                 .resolve(starter + "/src/main/resources/META-INF/additional-spring-configuration-metadata.json");
         Set<String> properties = new TreeSet<>();
         for (JsonNode property : new ObjectMapper().readTree(metadata.toFile()).path("properties"))
-            properties.add(property.path("name").asText());
+            if (!property.has("deprecation"))
+                properties.add(property.path("name").asText());
         for (Path source : SourceTree.find("main", starter))
             for (String prefix : SourceTree.search(List.of(source), "(?m)^@ConfigurationProperties\\([^\"]*\"([^\"]+)"))
                 collectProperties(prefix, Class.forName(SourceTree.className(source)), properties);

@@ -13,13 +13,20 @@ import java.util.stream.Stream;
 /**
  * A page of the manual. An indented block contains one command per line; a line with deeper indentation continues the
  * previous command. A fenced block that names a file, as in {@code ```yaml app.yaml}, is the content of that file.
+ * Any other {@code text} or {@code json} block directly below commands is their output.
  *
  * @param name its path in the project
  * @param commands in their order
  * @param files texts by their names
+ * @param outputs the output shown for blocks of commands
  * @param prose all lines that are no block
  */
-public record Page(String name, List<String> commands, Map<String, String> files, List<String> prose) {
+public record Page(
+        String name,
+        List<String> commands,
+        Map<String, String> files,
+        List<ExpectedOutput> outputs,
+        List<String> prose) {
     private static final String FENCE = "```";
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final int CODE_INDENT = 4;
@@ -64,9 +71,10 @@ public record Page(String name, List<String> commands, Map<String, String> files
     }
 
     static Page read(String name, String text) {
-        Page page = new Page(name, new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
+        Page page = new Page(name, new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>());
         List<String> lines = text.lines().toList();
         int block = 0;
+        int firstCommand = 0;
         boolean afterBlank = true;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
@@ -77,16 +85,21 @@ public record Page(String name, List<String> commands, Map<String, String> files
                 String[] opening = line.split(" ", 2);
                 if (opening.length == 2)
                     page.files.put(opening[1], String.join("\n", lines.subList(i + 1, end)) + "\n");
+                else if (block > 0 && line.matches("```(text|json)"))
+                    page.outputs.add(
+                            new ExpectedOutput(firstCommand, page.commands.size() - 1, lines.subList(i + 1, end)));
+                block = 0;
                 i = end;
             } else if (!line.isBlank() && indent >= CODE_INDENT && (block > 0 || afterBlank)) {
-                if (block > 0 && indent > block) {
+                if (!afterBlank && indent > block) {
                     page.commands.add(page.commands.remove(page.commands.size() - 1) + "\n" + line.strip());
                 } else {
+                    if (afterBlank) firstCommand = page.commands.size();
                     block = indent;
                     page.commands.add(line.strip());
                 }
             } else {
-                block = 0;
+                if (!line.isBlank()) block = 0;
                 page.prose.add(line);
             }
             afterBlank = line.isBlank();

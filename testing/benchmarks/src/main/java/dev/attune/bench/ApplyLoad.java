@@ -31,9 +31,10 @@ public final class ApplyLoad {
     private final List<Double> created = new ArrayList<>();
     private final List<Double> unchanged = new ArrayList<>();
 
-    private ApplyLoad(String[] arguments, Path root, int files) throws IOException {
-        this.variables = Map.of("ATTUNE_ENDPOINTS", arguments[0], "ATTUNE_TOKEN", arguments[1]);
-        this.launcher = arguments[2];
+    /** Writes the files to a folder in {@code root}. */
+    ApplyLoad(String endpoint, String token, String launcher, Path root, int files) throws IOException {
+        this.variables = Map.of("ATTUNE_ENDPOINTS", endpoint, "ATTUNE_TOKEN", token);
+        this.launcher = launcher;
         this.folder = root.resolve("files" + files);
         this.files = files;
         for (int i = 0; i < files; i++) {
@@ -51,9 +52,9 @@ public final class ApplyLoad {
         Path root = Files.createTempDirectory("attune-apply");
         boolean met;
         try {
-            ApplyLoad small = new ApplyLoad(arguments, root, 1_000);
-            ApplyLoad large = new ApplyLoad(arguments, root, 10_000);
-            small.apply("warm-up-" + UUID.randomUUID(), "Released");
+            ApplyLoad small = new ApplyLoad(arguments[0], arguments[1], arguments[2], root, 1_000);
+            ApplyLoad large = new ApplyLoad(arguments[0], arguments[1], arguments[2], root, 10_000);
+            double unused = small.timeNewFiles();
             for (int round = arguments.length > 3 ? Integer.parseInt(arguments[3]) : 3; round > 0; round--) {
                 small.measure();
                 large.measure();
@@ -71,6 +72,11 @@ public final class ApplyLoad {
         System.out.println(
                 "targets (" + TARGET_SECONDS + " s, ratio " + TARGET_RATIO + "): " + (met ? "met" : "missed"));
         if (!met) System.exit(1);
+    }
+
+    /** Applies the files to a new environment, and returns the seconds that the command took. */
+    double timeNewFiles() throws IOException, InterruptedException {
+        return apply("apply-" + UUID.randomUUID(), "Released");
     }
 
     private void measure() throws IOException, InterruptedException {

@@ -16,7 +16,12 @@ record Cell(String name, Kind kind, int nodes, int count) {
         START,
         MEMORY,
         IDLE_CPU,
+        IDLE_WATCHERS,
         RELEASES,
+        CONFIG_WRITES,
+        CONFIG_READS,
+        CONFIG_PROPAGATION,
+        APPLY,
         WRITES,
         READS,
         PROPAGATION,
@@ -32,6 +37,7 @@ record Cell(String name, Kind kind, int nodes, int count) {
         cells.add(new Cell("cold-start", Kind.START, 1, 0));
         cells.add(new Cell("idle-memory", Kind.MEMORY, 1, 0));
         cells.add(new Cell("idle-cpu", Kind.IDLE_CPU, 1, 0));
+        cells.add(new Cell("idle-watchers-1000", Kind.IDLE_WATCHERS, 3, 1_000));
         for (int callers : new int[] {64, 256, 1})
             cells.add(new Cell("writes-3node-" + callers, Kind.WRITES, 3, callers));
         cells.add(new Cell("reads-64", Kind.READS, 3, 64));
@@ -42,12 +48,16 @@ record Cell(String name, Kind kind, int nodes, int count) {
         cells.add(new Cell("files-100000", Kind.RESTART, 1, 100_000));
         cells.add(new Cell("keys-1000000", Kind.MANY_KEYS, 1, 1_000_000));
         cells.add(new Cell("releases-64", Kind.RELEASES, 1, 64));
+        cells.add(new Cell("config-writes-64", Kind.CONFIG_WRITES, 1, 64));
+        cells.add(new Cell("config-reads-64", Kind.CONFIG_READS, 1, 64));
+        cells.add(new Cell("config-propagation", Kind.CONFIG_PROPAGATION, 1, 1));
+        cells.add(new Cell("apply-1000", Kind.APPLY, 1, 1_000));
         return cells;
     }
 
-    /** Whether a system must be at its working speed before. */
+    /** Returns whether raw writes must warm the system up first. */
     boolean needsWarmth() {
-        return nodes > 1 || kind == Kind.MANY_KEYS;
+        return (nodes > 1 && kind != Kind.IDLE_WATCHERS) || kind == Kind.MANY_KEYS;
     }
 
     /** Returns whether the cell can be measured more than once on the same processes. */
@@ -56,10 +66,13 @@ record Cell(String name, Kind kind, int nodes, int count) {
     }
 
     private boolean needsOwnNode() {
-        return kind == Kind.MANY_KEYS || kind == Kind.RELEASES || kind == Kind.IDLE_CPU;
+        return switch (kind) {
+            case START, MEMORY, WRITES, READS, PROPAGATION, FAN_OUT, FAILOVER, RESTART -> false;
+            default -> true;
+        };
     }
 
-    /** Those named; when none is, all but those that need a node of their own. */
+    /** Returns the named cells. Without names, returns all that can share their nodes. */
     static List<Cell> named(Set<String> names) {
         for (String name : names) {
             if (all().stream().noneMatch(cell -> cell.name().equals(name)))

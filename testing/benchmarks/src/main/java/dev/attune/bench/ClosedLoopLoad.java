@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,12 +29,11 @@ final class ClosedLoopLoad {
     private static final int READ_BYTES = 1024;
     private static final int READ_KEYS = 64;
     private static final int WARM_SPAN_SECONDS = 4;
-    private static final int WARM_SPANS_MAX = 20;
     static final int FILE_BYTES = 1024;
     private static final int FILES_OUTSTANDING = 64;
-    private static final int WRITE_KEYS = 10_000;
+    static final int WRITE_KEYS = 10_000;
     private static final long FAILOVER_PAUSE_MILLIS = 10;
-    private static final long CALL_SECONDS = 20;
+    static final long CALL_SECONDS = 20;
 
     private ClosedLoopLoad() {}
 
@@ -84,26 +82,21 @@ final class ClosedLoopLoad {
         return rate(callers, seconds, read);
     }
 
-    /**
-     * Brings a cluster that has just started to its working speed, outside of what is measured: compilers, caches,
-     * preallocated files. Ends when a span is not a tenth faster than the fastest before, twice in a row.
-     *
-     * @return writes a second of the last span
-     */
-    static double warm(Peer peer, int callers) throws InterruptedException, ExecutionException {
-        return warm(callers, write(peer, WRITE_KEYS));
+    /** Warms a cluster up with raw writes. */
+    static void warm(Peer peer, int callers, int secondsMax) throws InterruptedException, ExecutionException {
+        warm(callers, secondsMax, write(peer, WRITE_KEYS));
     }
 
-    private static double warm(int callers, Call call) throws InterruptedException, ExecutionException {
+    /** Makes calls until throughput twice in a row grows by less than 10% in 4 seconds, or the time is up. */
+    static void warm(int callers, int secondsMax, Call call) throws InterruptedException, ExecutionException {
         double best = 0;
-        double last = 0;
         int flat = 0;
-        for (int span = 0; span < WARM_SPANS_MAX && flat < 2; span++) {
-            last = rate(callers, WARM_SPAN_SECONDS, call);
+        for (int left = secondsMax; left > 0 && flat < 2; left -= WARM_SPAN_SECONDS) {
+            double last = rate(callers, Math.min(left, WARM_SPAN_SECONDS), call);
+            System.err.printf("  warm-up: %.0f/s%n", last);
             flat = last < best * 1.1 ? flat + 1 : 0;
             best = Math.max(best, last);
         }
-        return last;
     }
 
     /** Calls a second. */
@@ -174,36 +167,13 @@ final class ClosedLoopLoad {
     /** Milliseconds from just before a write is sent to the callback of the last of many watchers with a client each, one at a time. */
     static List<Double> fanOut(ContenderCluster cluster, int watchers, int seconds)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        String key = "bench/fan-out-" + watchers;
-        Map<Long, CountDownLatch> waiting = new ConcurrentHashMap<>();
-        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        Peer writer = cluster.peer();
-        for (int i = 0; i < watchers; i++) {
-            Peer peer = cluster.connect();
-            peer.watch(
-                    key,
-                    value -> waiting.computeIfAbsent(
-                                    ByteBuffer.wrap(value).getLong(), first -> new CountDownLatch(watchers))
-                            .countDown(),
-                    error -> failure.compareAndSet(null, error));
-            // One after the other: a server's backlog would drop some of a thousand.
-            var unused = peer.get(key).get(CALL_SECONDS, TimeUnit.SECONDS);
-        }
-        // Opening takes a round trip whose end no client tells.
-        Thread.sleep(1_000);
+        WatcherGroup group = WatcherGroup.connect(cluster, watchers);
         List<Double> millis = new ArrayList<>();
         long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(Math.max(1, seconds / 2));
         long until = warm + TimeUnit.SECONDS.toNanos(seconds);
-        for (long number = 1; System.nanoTime() < until; number++) {
-            CountDownLatch all = waiting.computeIfAbsent(number, first -> new CountDownLatch(watchers));
-            long sent = System.nanoTime();
-            var unused = writer.put(
-                            key, ByteBuffer.allocate(Long.BYTES).putLong(number).array())
-                    .get(CALL_SECONDS, TimeUnit.SECONDS);
-            if (!all.await(CALL_SECONDS, TimeUnit.SECONDS))
-                throw new TimeoutException(all.getCount() + " of " + watchers + " watchers did not see change " + number
-                        + ", " + failure.get());
-            if (sent >= warm) millis.add((System.nanoTime() - sent) / 1e6);
+        for (long sent = System.nanoTime(); sent < until; sent = System.nanoTime()) {
+            double took = group.timeChange();
+            if (sent >= warm) millis.add(took);
             Thread.sleep(1);
         }
         cluster.disconnectOthers();
@@ -237,34 +207,20 @@ final class ClosedLoopLoad {
         double unused = all(count, number -> peer.put("bench/w/" + number, value));
     }
 
-    /** Releases a second of files that exist, at working speed; where there are no files, writes of keys. */
-    static double releases(Peer peer, int seconds) throws InterruptedException, ExecutionException {
-        double unused = warm(FILES_OUTSTANDING, release(peer));
-        return rate(FILES_OUTSTANDING, seconds, release(peer));
-    }
-
-    private static Call release(Peer peer) {
+    /** Returns a call that changes one of the first 10,000 {@link #files}. A key-value store uses keys. */
+    static Call release(Peer peer) {
         return number -> {
             byte[] text = ("v=" + System.nanoTime() + "f".repeat(WRITE_BYTES)).getBytes(UTF_8);
             var unused = peer.changeFile((int) (number % WRITE_KEYS), text).get(CALL_SECONDS, TimeUnit.SECONDS);
         };
     }
 
-    /** Creates the files for {@link #timeReleases}, and warms the cluster up with releases. */
-    static void prepareReleases(Peer peer, int callers)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        double unusedSeconds = files(peer, WRITE_KEYS);
-        double unusedRate = warm(callers, release(peer));
-    }
-
-    /** Returns the duration of each release, in milliseconds. */
-    static List<Double> timeReleases(Peer peer, int callers, int seconds)
-            throws InterruptedException, ExecutionException {
+    /** Returns the duration of each call, in milliseconds. */
+    static List<Double> time(int callers, int seconds, Call call) throws InterruptedException, ExecutionException {
         Queue<Double> millis = new ConcurrentLinkedQueue<>();
-        Call release = release(peer);
         double unused = rate(callers, seconds, number -> {
             long sent = System.nanoTime();
-            release.make(number);
+            call.make(number);
             millis.add((System.nanoTime() - sent) / 1e6);
         });
         return List.copyOf(millis);

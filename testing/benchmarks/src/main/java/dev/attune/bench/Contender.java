@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A system that can be started and driven. */
 interface Contender {
@@ -33,7 +34,17 @@ interface Contender {
 
     Peer connect(List<String> endpoints) throws IOException;
 
-    /** Whether the node at this address leads. */
+    /** Returns a connection whose keys are config files. A key-value store uses its keys. */
+    default Peer connectForConfig(List<String> endpoints) throws IOException {
+        return connect(endpoints);
+    }
+
+    /** Returns whether the system takes part in this kind of measurement. */
+    default boolean supports(Cell.Kind kind) {
+        return kind != Cell.Kind.APPLY;
+    }
+
+    /** Returns whether the node at this address is the leader. */
     boolean leads(String endpoint) throws IOException, InterruptedException;
 
     /**
@@ -44,6 +55,15 @@ interface Contender {
     record Attune(String name, List<String> server, Path tokenFile, String token) implements Contender {
         /** What {@code mvn package} makes, seen from the checkout. */
         static final String LAUNCHER = "dist/target/attune/bin/attune";
+
+        /** Returns the launcher of a built checkout or an unpacked distribution, or the path itself if that is a file. */
+        static Path findLauncher(Path build) {
+            return Stream.of(build, build.resolve(LAUNCHER), build.resolve("bin/attune"))
+                    .filter(Files::isRegularFile)
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(build.toAbsolutePath()
+                            + " (expected: a checkout after mvn package, a distribution, or its bin/attune)"));
+        }
 
         /** As users start it. */
         static Attune launched(String name, Path launcher, List<String> options, Path work) throws IOException {
@@ -109,6 +129,16 @@ interface Contender {
         @Override
         public Peer connect(List<String> endpoints) {
             return new AttunePeer(endpoints, token);
+        }
+
+        @Override
+        public Peer connectForConfig(List<String> endpoints) {
+            return new AttuneConfigPeer(endpoints, token);
+        }
+
+        @Override
+        public boolean supports(Cell.Kind kind) {
+            return true;
         }
     }
 

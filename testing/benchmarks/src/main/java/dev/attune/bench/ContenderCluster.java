@@ -75,11 +75,16 @@ final class ContenderCluster implements AutoCloseable {
                 .start();
     }
 
-    private static int parsePort(String endpoint) {
+    static int parsePort(String endpoint) {
         return Integer.parseInt(endpoint.substring(endpoint.indexOf(':') + 1));
     }
 
-    /** What its nodes keep on disk. */
+    /** Returns the folder of the nodes' data, which is deleted with the cluster. */
+    Path directory() {
+        return directory;
+    }
+
+    /** Returns the size of the nodes' data. */
     long diskBytes() throws IOException {
         long sum = 0;
         try (Stream<Path> files = Files.walk(directory)) {
@@ -140,13 +145,16 @@ final class ContenderCluster implements AutoCloseable {
 
     /** Waits for at most 5 seconds until the nodes together use less than a third of a core. A new JVM compiles for a while. */
     void awaitIdle() throws IOException, InterruptedException {
-        for (int i = 0; i < 20; i++) {
-            double seconds = 0;
-            for (ProcessStats each : nodes()) seconds -= each.processorSeconds();
-            Thread.sleep(250);
-            for (ProcessStats each : nodes()) seconds += each.processorSeconds();
-            if (seconds < 0.25 / 3) return;
-        }
+        for (int i = 0; i < 20; i++) if (measureCores(250) < 1.0 / 3) return;
+    }
+
+    /** Waits, and returns how many cores the nodes together used meanwhile. */
+    double measureCores(long millis) throws IOException, InterruptedException {
+        double seconds = 0;
+        for (ProcessStats each : nodes()) seconds -= each.processorSeconds();
+        Thread.sleep(millis);
+        for (ProcessStats each : nodes()) seconds += each.processorSeconds();
+        return seconds * 1_000 / millis;
     }
 
     private void awaitPort(int port, long begun) throws IOException, InterruptedException {
@@ -223,6 +231,13 @@ final class ContenderCluster implements AutoCloseable {
         return peer;
     }
 
+    /** Opens a further connection whose keys are config files. It is closed with the cluster. */
+    Peer connectForConfig() throws IOException {
+        Peer peer = contender.connectForConfig(endpoints);
+        peers.add(peer);
+        return peer;
+    }
+
     /** The first connection. */
     Peer peer() {
         return peers.get(0);
@@ -253,7 +268,7 @@ final class ContenderCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        for (Peer peer : peers) peer.close();
+        closeAside(peers).join();
         end();
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);

@@ -22,12 +22,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Reads and waiting requests in the protocols of other centres, on one node that it starts, over bare connections. */
+/** Measures reads and listeners of the compatibility APIs over bare connections, on one node that it starts. */
 @Command(
         name = "facade-load",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures the facades, beside the real servers that are named. Runs in the checkout's folder.")
+        description = "Measures the compatibility APIs, and the real servers that are named. Run it in the checkout.")
 public final class FacadeLoad implements Callable<Integer> {
     private static final String OURS = "attune";
     private static final String THEIRS = "real server";
@@ -37,14 +37,24 @@ public final class FacadeLoad implements Callable<Integer> {
     private static final int FIRST_EARLIER_PORT = 21_200;
     private static final int FIRST_REAL_PORT = 21_500;
     private static final int READERS = 64;
-    private static final int SECONDS = 3;
-    private static final int WARM_SECONDS = 8;
     private static final int SINGLE_CHANGES = 21;
     private static final List<String> FACADES =
             Stream.of(Dialect.values()).map(each -> each.facade).distinct().toList();
 
     @Option(names = "--rounds", defaultValue = "5", description = "Default: 5")
     private int rounds;
+
+    @Option(names = "--seconds", defaultValue = "3", description = "The measured time of reads. Default: 3")
+    private int seconds;
+
+    @Option(
+            names = "--warm-up",
+            defaultValue = "8",
+            description = "Seconds of reads before the first round. Default: 8")
+    private int warmUpSeconds;
+
+    @Option(names = "--reads-only", description = "Measures no listeners.")
+    private boolean readsOnly;
 
     @Option(names = "--only", split = ",", description = "Of ${COMPLETION-CANDIDATES}.")
     private List<Dialect> only = List.of(Dialect.values());
@@ -66,17 +76,22 @@ public final class FacadeLoad implements Callable<Integer> {
 
     @Option(
             names = "--earlier",
-            paramLabel = "LAUNCHER",
-            description = "The bin/attune of another build to measure too.")
+            paramLabel = "BUILD",
+            description = "Another build to measure: a checkout, a distribution, or its bin/attune.")
     private @Nullable Path earlier;
 
     private FacadeLoad() {}
 
     /** Prints a table. */
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new FacadeLoad())
+        System.exit(run(arguments));
+    }
+
+    /** Returns the exit code. */
+    static int run(String... arguments) {
+        return new CommandLine(new FacadeLoad())
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
+                .execute(arguments);
     }
 
     /**
@@ -100,7 +115,10 @@ public final class FacadeLoad implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Path work = Files.createTempDirectory("attune-bench");
-        Results results = new Results(earlier == null ? List.of(OURS, THEIRS) : List.of(OURS, THEIRS, EARLIER));
+        List<String> systems = new ArrayList<>(List.of(OURS));
+        if (spring != null || consul != null || etcd != null) systems.add(THEIRS);
+        if (earlier != null) systems.add(EARLIER);
+        Results results = new Results(systems);
         List<Served> targets = new ArrayList<>();
         List<ContenderCluster> nodes = new ArrayList<>();
         try (RealServers real = new RealServers(work, FIRST_REAL_PORT)) {
@@ -108,7 +126,9 @@ public final class FacadeLoad implements Callable<Integer> {
             if (consul != null) real.consul(consul);
             if (etcd != null) real.etcd(etcd);
             nodes.add(startNode(OURS, Path.of(Contender.Attune.LAUNCHER), FIRST_PORT, work, targets));
-            if (earlier != null) nodes.add(startNode(EARLIER, earlier, FIRST_EARLIER_PORT, work, targets));
+            if (earlier != null)
+                nodes.add(
+                        startNode(EARLIER, Contender.Attune.findLauncher(earlier), FIRST_EARLIER_PORT, work, targets));
             for (Dialect each : only) {
                 Integer port = real.ports().get(each);
                 if (port != null)
@@ -132,10 +152,10 @@ public final class FacadeLoad implements Callable<Integer> {
         }
     }
 
-    private static int chooseWarmSeconds(Served served, int round) {
-        int seconds = round == 0 ? WARM_SECONDS : 1;
-        if (!served.system.equals(THEIRS)) return seconds;
-        return served.dialect == Dialect.SPRING_CONFIG ? 3 * seconds : 1;
+    private int chooseWarmSeconds(Served served, int round) {
+        int ours = round == 0 ? Math.max(1, warmUpSeconds) : 1;
+        if (!served.system.equals(THEIRS)) return ours;
+        return served.dialect == Dialect.SPRING_CONFIG ? 3 * ours : 1;
     }
 
     /** Starts a node with all compatibility APIs, and adds the selected ones to the targets. */
@@ -180,7 +200,7 @@ public final class FacadeLoad implements Callable<Integer> {
             if (!each.system.equals(THEIRS) || dialect.writesItself()) dialect.change(each.writer);
             results.add(dialect.label() + " reads (/s)", each.system, reads(each, chooseWarmSeconds(each, round)));
         }
-        if (dialect == Dialect.SPRING_CONFIG) return;
+        if (readsOnly || dialect == Dialect.SPRING_CONFIG) return;
         measureOneListener(servers, results);
         if (waiting > 0) for (Served each : servers) measureManyListeners(each, results);
     }
@@ -231,7 +251,7 @@ public final class FacadeLoad implements Callable<Integer> {
     }
 
     /** One thread keeps a request open on each connection: as many threads would take a quarter of a small machine. */
-    private static double reads(Served served, int warmSeconds) throws Exception {
+    private double reads(Served served, int warmSeconds) throws Exception {
         List<Dialect.Reader> readers = new ArrayList<>();
         ClosedLoopLoad.Call read = number -> {
             Dialect.Reader reader = readers.get((int) (number % READERS));
@@ -246,7 +266,7 @@ public final class FacadeLoad implements Callable<Integer> {
             for (int i = 0; i < READERS; i++) readers.add(served.dialect.reader(served.address(), served.token));
             for (Dialect.Reader each : readers) each.ask().run();
             double unused = ClosedLoopLoad.rate(1, warmSeconds, read);
-            return ClosedLoopLoad.rate(1, SECONDS, read);
+            return ClosedLoopLoad.rate(1, seconds, read);
         } finally {
             for (Dialect.Reader each : readers) each.connection().close();
         }

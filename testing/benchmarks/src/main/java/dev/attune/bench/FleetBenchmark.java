@@ -12,7 +12,32 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The benchmarks of large fleets and regions. Each starts its own nodes through the launcher. */
-@Command(name = "FleetBenchmark", mixinStandardHelpOptions = true)
+@Command(
+        name = "FleetBenchmark",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nScenarios:%n",
+        footer =
+                """
+                release  Three voters and two read replicas serve simulated instances. Each
+                         decodes 20 keys and reports its status.
+                heap     The same, with a fifth of the instances added in each round.
+                rollout  One node serves SDK instances without offline caches, on 50
+                         connections. A round is 10,000 instance updates, after 50,000.
+                checked  The setup of rollout, with checked and immediate writes in turn. A
+                         checked write is confirmed by its response, and an immediate one by
+                         the instances' status reports.
+                writers  The setup of rollout, with callers that each write their own file of
+                         one application. Checked and immediate writes alternate every four
+                         seconds. Instances may skip immediate releases.
+                replica  Five replicas, 100 ms from one voter, are cut off during one release
+                         per second. The range is that of the replicas.
+                tls      Three nodes serve SDK sessions, each with its own TLS connection.
+                         Each node then restarts once. The range is that of the nodes.
+                console  One node with three environments gets the requests of 20 consoles (8
+                         overviews, 8 files, 2 comparisons, 2 searches) and a release every 5 s.
+                balance  Three nodes with SDK clients restart in turn, with an election timeout
+                         of 3 s and only the C1 compiler.
+                """)
 public final class FleetBenchmark implements Callable<Integer> {
     enum Scenario {
         RELEASE,

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** One connection to a running cluster by the cluster's own Java client. Safe to share between threads. */
-interface Peer extends AutoCloseable {
+public interface Peer extends AutoCloseable {
     /** Acknowledged durably; fails unless it certainly was. */
     CompletableFuture<?> put(String key, byte[] value);
 

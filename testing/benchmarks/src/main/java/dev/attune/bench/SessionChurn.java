@@ -36,6 +36,8 @@ import java.util.function.Consumer;
  *
  * <pre>SessionChurn [SESSIONS] [AT-ONCE] [MINUTES] [RELEASES]</pre>
  *
+ * <p>{@code SessionChurn 100000 16 60 17280} runs for an hour, with about five releases per second.
+ *
  * <p>With minutes, the sessions are spread over them, and so are releases of the file that they read. History, releases
  * and audit records are then kept for a short time only, so that what grows is not what was asked to be kept.
  *

@@ -15,7 +15,22 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures tuning policies and guarded rollouts on a node and a PostgreSQL server. All scenarios and repeats run at once. */
+/**
+ * Measures tuning policies and guarded rollouts on a node and a PostgreSQL server. All scenarios and repeats run at once, for 17 minutes.
+ * They need about 0.7 cores: on a busy machine, metrics arrive late and the policies wait for them.
+ *
+ * <p>Attune's default durations are in proportion to the metric step, so a shorter step compresses time. A window then holds fewer
+ * requests, which makes the metrics noisy. Only the 20-second timeouts for a hung or lost instance do not scale.
+ *
+ * <ul>
+ *   <li>{@code phases}: Two SDK instances with HikariCP run one query per request under open-loop load. The preset {@code connection-pool}
+ *       starts from 4 connections, and fixed pools of 4, 8, 12 and 16 get the same requests. The phases are light load, rising load,
+ *       slower queries, a saturated database, a locked table and the recovery. A response is good if it succeeds within three real seconds.
+ *   <li>{@code slowdown}: The queries of a tuned pool get ten times slower. After 15 minutes, an hour of steady load follows.
+ *   <li>{@code releases}: The default guards check one canary of four instances. Each harm is released twice in a row. During each of
+ *       ten harmless releases, an instance shuts down and a new one starts. Finally, a flag is turned off during a rollout.
+ * </ul>
+ */
 @Command(name = "TuningBenchmark", mixinStandardHelpOptions = true, showDefaultValues = true)
 public final class TuningBenchmark implements Callable<Integer> {
     @Option(names = "--scenarios", split = ",", description = "Any of ${COMPLETION-CANDIDATES}.")

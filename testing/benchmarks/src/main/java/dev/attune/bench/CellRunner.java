@@ -1,0 +1,232 @@
+package dev.attune.bench;
+
+import dev.attune.harness.rest.RestClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Measures cells on one cluster, and prepares the cluster before the first round of each. Not thread-safe. */
+final class CellRunner {
+    private static final long IDLE_MILLIS = 3_000;
+    private static final int WARM_CALLERS = 64;
+    private static final int WARM_PROPAGATION_SECONDS = 2;
+    private static final String APPLIED_WRITES = "attune_checked_writes_total{outcome=\"applied\"} ";
+
+    private final Contender contender;
+    private final ContenderCluster cluster;
+    private final Path launcher;
+    private final Results results;
+    private final int seconds;
+    private final int warmUpSeconds;
+    private final Set<Cell> prepared = new HashSet<>();
+    private boolean warm;
+    // Each is null until a cell needs it.
+    private @Nullable ApplicationLoad applications;
+    private @Nullable ApplyLoad apply;
+    private @Nullable WatcherGroup idleWatchers;
+
+    /** @param launcher the {@code bin/attune} that runs commands, if the contender is Attune */
+    CellRunner(
+            Contender contender,
+            ContenderCluster cluster,
+            Path launcher,
+            Results results,
+            int seconds,
+            int warmUpSeconds) {
+        this.contender = contender;
+        this.cluster = cluster;
+        this.launcher = launcher;
+        this.results = results;
+        this.seconds = seconds;
+        this.warmUpSeconds = warmUpSeconds;
+    }
+
+    ContenderCluster cluster() {
+        return cluster;
+    }
+
+    /** Adds one round to the results, or a failure. */
+    void run(Cell cell) throws InterruptedException {
+        if (!contender.supports(cell.kind())) return;
+        System.err.println(contender.name() + " " + cell.name());
+        try {
+            if (prepared.add(cell)) prepare(cell);
+            else if (cell.kind() == Cell.Kind.FAILOVER) recover();
+            measure(cell);
+        } catch (IOException | ExecutionException | TimeoutException | RuntimeException e) {
+            String error = describe(e);
+            System.err.println(
+                    "FAILED " + cell.name() + " / " + contender.name() + ": " + error + "\n" + cluster.logs());
+            results.failed(cell.name(), contender.name(), error);
+        }
+    }
+
+    /** Returns an exception and its causes in one line. */
+    static String describe(Throwable error) {
+        StringBuilder text = new StringBuilder();
+        for (Throwable each = error; each != null; each = each.getCause())
+            text.append(text.isEmpty() ? "" : " <- ").append(each);
+        return text.toString();
+    }
+
+    private void prepare(Cell cell) throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        if (!warm && cell.needsWarmth()) {
+            ClosedLoopLoad.warm(cluster.peer(), WARM_CALLERS, warmUpSeconds);
+            warm = true;
+        }
+        switch (cell.kind()) {
+            case IDLE_CPU -> TimeUnit.SECONDS.sleep(seconds);
+            case IDLE_WATCHERS -> {
+                double unused = findIdleWatchers(cell).timeChange();
+                TimeUnit.SECONDS.sleep(seconds);
+            }
+            case RELEASES -> {
+                double unused = ClosedLoopLoad.files(cluster.peer(), ClosedLoopLoad.WRITE_KEYS);
+                ClosedLoopLoad.warm(cell.count(), warmUpSeconds, ClosedLoopLoad.release(cluster.peer()));
+            }
+            case CONFIG_WRITES -> {
+                ApplicationLoad load = findApplications();
+                ClosedLoopLoad.warm(cell.count(), warmUpSeconds, number -> load.publish());
+            }
+            case CONFIG_READS -> ClosedLoopLoad.warm(cell.count(), warmUpSeconds, findApplications()::read);
+            case CONFIG_PROPAGATION -> {
+                var unused = findApplications().timePropagation(WARM_PROPAGATION_SECONDS);
+            }
+            case APPLY -> {
+                double unused = findApply(cell).timeNewFiles();
+            }
+            default -> {}
+        }
+    }
+
+    private ApplicationLoad findApplications()
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        if (applications == null) applications = ApplicationLoad.start(cluster);
+        return applications;
+    }
+
+    private WatcherGroup findIdleWatchers(Cell cell)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        if (idleWatchers == null) idleWatchers = WatcherGroup.connect(cluster, cell.count());
+        return idleWatchers;
+    }
+
+    private ApplyLoad findApply(Cell cell) throws IOException {
+        String token = ((Contender.Attune) contender).token();
+        if (apply == null)
+            apply = new ApplyLoad(
+                    cluster.endpoints().get(0), token, launcher.toString(), cluster.directory(), cell.count());
+        return apply;
+    }
+
+    /** Restarts the leader that the previous round killed. */
+    private void recover() throws IOException, InterruptedException, ExecutionException {
+        cluster.restartKilled();
+        double unused = ClosedLoopLoad.writeRate(cluster.peer(), 1, 1, 1);
+        cluster.awaitIdle();
+    }
+
+    private void add(Cell cell, String unit, double value) {
+        results.add(cell.name() + " " + unit, contender.name(), value);
+    }
+
+    private void measure(Cell cell) throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        Peer peer = cluster.peer();
+        switch (cell.kind()) {
+            case START -> add(cell, "(ms)", cluster.startMillis());
+            case MEMORY -> {
+                Thread.sleep(IDLE_MILLIS);
+                add(cell, "(MiB resident)", cluster.residentMebibytes());
+            }
+            case IDLE_CPU, IDLE_WATCHERS -> {
+                add(cell, "(% of a core)", 100 * cluster.measureCores(1_000L * seconds));
+                if (idleWatchers != null) idleWatchers.requireWatching();
+            }
+            case RELEASES -> measureCalls(cell, ClosedLoopLoad.release(peer));
+            case CONFIG_WRITES -> measureConfigWrites(cell, findApplications());
+            case CONFIG_READS ->
+                add(cell, "(/s)", ClosedLoopLoad.rate(cell.count(), seconds, findApplications()::read));
+            case CONFIG_PROPAGATION ->
+                add(
+                        cell,
+                        "(p50 ms)",
+                        RoundStatistics.percentile(findApplications().timePropagation(seconds), 50));
+            case APPLY -> add(cell, "(s)", findApply(cell).timeNewFiles());
+            case WRITES -> add(cell, "(/s)", ClosedLoopLoad.writes(peer, cell.count(), seconds));
+            case READS -> add(cell, "(/s)", ClosedLoopLoad.reads(peer, cell.count(), seconds));
+            case PROPAGATION -> {
+                List<Double> millis = ClosedLoopLoad.propagation(peer, cluster.connect(), seconds);
+                add(cell, "(p50 ms)", RoundStatistics.percentile(millis, 50));
+                add(cell, "(p99 ms)", RoundStatistics.percentile(millis, 99));
+            }
+            case FAN_OUT -> {
+                List<Double> millis = ClosedLoopLoad.fanOut(cluster, cell.count(), seconds);
+                add(cell, "(p50 ms to the last)", RoundStatistics.percentile(millis, 50));
+            }
+            case RESTART -> {
+                add(cell, "loaded (s)", ClosedLoopLoad.files(peer, cell.count()));
+                add(cell, "restarted (ms)", cluster.restart(cell.count() - 1, ClosedLoopLoad.FILE_BYTES));
+                add(cell, "(MiB resident)", cluster.residentMebibytes());
+            }
+            case FAILOVER -> add(cell, "(ms)", ClosedLoopLoad.failover(cluster, cell.count()));
+            case MANY_KEYS -> measureManyKeys(cell, peer);
+        }
+    }
+
+    private void measureCalls(Cell cell, ClosedLoopLoad.Call call) throws InterruptedException, ExecutionException {
+        long begun = System.nanoTime();
+        List<Double> millis = ClosedLoopLoad.time(cell.count(), seconds, call);
+        add(cell, "(/s)", millis.size() * 1e9 / (System.nanoTime() - begun));
+        add(cell, "(p99 ms)", RoundStatistics.percentile(millis, 99));
+        add(cell, "(slowest ms)", Collections.max(millis));
+    }
+
+    /** Also reports how much each system did for its writes: a listener may skip changes, and Attune's instances vote. */
+    private void measureConfigWrites(Cell cell, ApplicationLoad load)
+            throws IOException, InterruptedException, ExecutionException {
+        long writesBefore = load.countWrites();
+        long callbacksBefore = load.countCallbacks();
+        OptionalDouble votedBefore = countVotedWrites();
+        measureCalls(cell, number -> load.publish());
+        double writes = (double) (load.countWrites() - writesBefore);
+        double callbacks = (double) (load.countCallbacks() - callbacksBefore);
+        add(cell, "(% seen by an instance)", 100 * callbacks / ApplicationLoad.INSTANCES / writes);
+        if (votedBefore.isPresent())
+            add(cell, "(% voted on)", 100 * (countVotedWrites().orElseThrow() - votedBefore.getAsDouble()) / writes);
+    }
+
+    /** Returns the number of writes that instances have voted on and applied, if the server reports it. */
+    private OptionalDouble countVotedWrites() throws IOException, InterruptedException {
+        if (!(contender instanceof Contender.Attune attune)) return OptionalDouble.empty();
+        return connectRest(attune)
+                .call("GET", "/metrics", "")
+                .lines()
+                .filter(line -> line.startsWith(APPLIED_WRITES))
+                .mapToDouble(line -> Double.parseDouble(line.substring(APPLIED_WRITES.length())))
+                .findFirst();
+    }
+
+    private RestClient connectRest(Contender.Attune attune) {
+        return RestClient.of(cluster.endpoints().get(0)).withToken(attune.token());
+    }
+
+    private void measureManyKeys(Cell cell, Peer peer)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        double few = ClosedLoopLoad.writeRate(peer, WARM_CALLERS, seconds, 1_000);
+        ClosedLoopLoad.keys(peer, cell.count());
+        if (contender instanceof Contender.Attune attune) {
+            cluster.nodes().get(0).collect();
+            add(cell, "(bytes of heap a key)", connectRest(attune).metric("attune_heap_used_bytes") / cell.count());
+        }
+        double many = ClosedLoopLoad.writeRate(peer, WARM_CALLERS, seconds, cell.count());
+        add(cell, "(writes, of those with 1,000)", many / few);
+    }
+}

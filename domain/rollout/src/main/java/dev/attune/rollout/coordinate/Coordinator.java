@@ -50,6 +50,7 @@ public final class Coordinator {
         if (phase.isEnd()) return Optional.empty();
         RestartSequence restarts = new RestartSequence(rollout, around);
         return giveUpOnAbsent(rollout, around, restarts)
+                .or(restarts::dropReplaced)
                 .or(restarts::expire)
                 .or(() -> failIfNeeded(rollout, around, Map.of()))
                 .or(() -> replaceCanaries(rollout, around))

@@ -8,8 +8,10 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,6 +23,7 @@ final class RestartSequence {
     private final RolloutRecord record;
     private final RestartPlan plan;
     private final CoordinatorInput input;
+    private final SortedMap<InstanceRef, Target> targets;
     private final SortedMap<InstanceRef, Target> pending = new TreeMap<>();
     private final SortedMap<InstanceRef, Target> restarted = new TreeMap<>();
     // One process is several targets if it subscribes to several applications, so these are ids.
@@ -30,7 +33,8 @@ final class RestartSequence {
         this.record = rollout.record();
         this.plan = record.plan().restarts();
         this.input = input;
-        rollout.targets().forEach((instance, target) -> {
+        this.targets = rollout.targets();
+        targets.forEach((instance, target) -> {
             InstanceProgress progress = target.progress();
             if (progress.state() == InstanceState.RESTART_PENDING) pending.put(instance, target);
             if (progress.state() == InstanceState.RESTARTING) restartingIds.add(instance.id());
@@ -51,6 +55,50 @@ final class RestartSequence {
     private boolean hasRestartFailed() {
         return restarted.values().stream()
                 .anyMatch(each -> each.progress().state().isRefusal());
+    }
+
+    /**
+     * Returns the transition that drops a restarting instance whose place a new instance has taken. A pod that is deleted while its
+     * process is down cannot report an orderly stop. A slow start looks the same, so the instance first gets half of its timeout.
+     */
+    Optional<Transition> dropReplaced() {
+        if (record.phase().isUndo() || !input.rules().dropsTargets()) return Optional.empty();
+        return restarted.entrySet().stream()
+                .filter(each -> each.getValue().progress().state() == InstanceState.RESTARTING)
+                .map(Map.Entry::getKey)
+                .filter(each -> isLongAbsent(each) && hasSuccessor(each.application()))
+                .findFirst()
+                .flatMap(gone -> dropProcess(gone.id()));
+    }
+
+    private boolean isLongAbsent(InstanceRef instance) {
+        long millis = input.absentMillis().getOrDefault(instance, 0L);
+        return millis != Presence.RESTLESS && millis >= plan.timeoutMillis() / 2;
+    }
+
+    /** Each new instance replaces only one, so that it cannot hide a release that stops every restarted instance. */
+    private boolean hasSuccessor(String application) {
+        long newcomers = input.concerned().stream()
+                .filter(each -> each.application().equals(application))
+                .filter(each -> !targets.containsKey(each))
+                .count();
+        long gone = targets.entrySet().stream()
+                .filter(each -> each.getKey().application().equals(application))
+                .map(each -> each.getValue().progress())
+                .filter(each -> each.dropped() && each.step() == record.step())
+                .count();
+        return newcomers > gone;
+    }
+
+    private Optional<Transition> dropProcess(String id) {
+        List<InstanceChange> changes = new ArrayList<>();
+        targets.forEach((instance, target) -> {
+            if (!instance.id().equals(id) || target.progress().state().isRefusal()) return;
+            InstanceProgress dropped = FleetRules.dropStopped(
+                    record, instance, target.progress(), "it was replaced during its restart", input.nowMillis());
+            changes.add(new InstanceChange(instance, dropped, target.revision()));
+        });
+        return Moves.mark(changes);
     }
 
     /** Returns the transition that ends the restarts which take too long or never stay up. */

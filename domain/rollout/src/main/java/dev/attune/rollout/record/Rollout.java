@@ -53,6 +53,12 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
                                         each.dropped() || !each.placement().equals(TargetPlacement.INITIAL)));
     }
 
+    /** Returns whether the coordinator needs to know the instances that are not targets yet. */
+    public boolean needsNewcomers() {
+        return isFleetChanging()
+                || targets.values().stream().anyMatch(each -> each.progress().state() == InstanceState.RESTARTING);
+    }
+
     /** Returns a copy that later changes to the targets do not affect. */
     public Rollout copy() {
         return new Rollout(record, recordRevision, new TreeMap<>(targets));

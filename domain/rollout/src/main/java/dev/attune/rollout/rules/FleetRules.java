@@ -32,8 +32,8 @@ import java.util.function.BiPredicate;
  * abstains                 is named, and neither consents nor vetoes       the same; a canary is replaced
  * </pre>
  *
- * A restarted instance that fails or stays silent fails every rollout, because the next restart would fail as well. An instance that was
- * broken before the release arrives here as an abstention, and one that only observes is never a target.
+ * A restarted instance that fails or stays silent fails every rollout, because the next restart would fail as well, unless a new instance
+ * has replaced it. An instance that was  * broken before the release arrives here as an abstention, and one that only observes is never a target.
  */
 public final class FleetRules {
     private static final String STOPPED = "it shut down; the rollout goes on without it";
@@ -138,10 +138,16 @@ public final class FleetRules {
                         && progress.state() == InstanceState.APPLIED
                         && !progress.restarted());
         if (finished || isRestarting(rollout, instance)) return Optional.empty();
-        InstanceProgress dropped = drop(record, instance, progress, STOPPED, nowMillis);
-        if (record.phase() != Phase.STAGE) return Optional.of(dropped);
+        return Optional.of(dropStopped(record, instance, progress, STOPPED, nowMillis));
+    }
+
+    /** Returns the progress of a target that has stopped for good. A stage counts the stop, because the release may be its cause. */
+    public static InstanceProgress dropStopped(
+            RolloutRecord record, InstanceRef instance, InstanceProgress progress, String reason, long nowMillis) {
+        InstanceProgress dropped = drop(record, instance, progress, reason, nowMillis);
+        if (record.phase() != Phase.STAGE) return dropped;
         boolean canary = PhaseDirectives.inCohort(record, instance, progress);
-        return Optional.of(dropped.withPlacement(dropped.placement().withStop(canary)));
+        return dropped.withPlacement(dropped.placement().withStop(canary));
     }
 
     /** One process is several targets if it subscribes to several applications. */

@@ -71,6 +71,30 @@ final class RestartSequenceTest {
     }
 
     @Test
+    void instanceThatIsReplacedDuringItsRestart_isDropped_butOneSuccessorReplacesOnlyOne() {
+        Scene scene = afterSwitch().connect(3).absent(0, 2_499);
+        assertThat(scene.state(0)).isEqualTo(RESTARTING);
+
+        assertThat(scene.absent(0, 2_500).progress(0).dropped()).isTrue();
+        assertThat(scene.absent(1, 2_500).state(1)).isEqualTo(RESTARTING);
+        assertThat(scene.restarting(1, 5_000).record().phase()).isEqualTo(Phase.ROLLING_BACK);
+    }
+
+    @Test
+    void canaryThatIsReplacedDuringItsRestart_givesWayToAnotherCanary() {
+        Scene scene = new Scene(Samples.progressive(Strategy.Tolerance.NONE).withRestarts(RESTARTS), 2)
+                .run()
+                .all(ACCEPTED);
+        int canary = scene.canaries().get(0);
+        scene.answer(canary, RESTART_PENDING).absent(canary, 2_500);
+        assertThat(scene.state(canary)).isEqualTo(RESTARTING);
+
+        scene.connect(2);
+        assertThat(scene.record().phase()).isEqualTo(Phase.STAGE);
+        assertThat(scene.canaries()).containsExactly(1 - canary);
+    }
+
+    @Test
     void instanceThatKeepsRestarting_rollsBack() {
         assertThat(afterSwitch().absent(0, Presence.RESTLESS).record().reason()).contains("keeps restarting");
     }

@@ -97,7 +97,7 @@ final class RolloutController {
 
         @Nullable SortedSet<InstanceRef> concerned;
 
-        // Instances that may replace canaries. One step of the coordinator sees them.
+        // Instances that may replace others. One step of the coordinator sees them.
         SortedSet<InstanceRef> newcomers = Collections.emptySortedSet();
         boolean seekingNewcomers;
         List<FilePointerState> files = List.of();
@@ -303,7 +303,7 @@ final class RolloutController {
             Rollout rollout = rollouts.find(id);
             if (rollout == null || !id.environment().equals(environment)) return;
             one.presence.observe(now, rollout.targets().keySet(), one.update(poll));
-            if (rollout.isFleetChanging() && !one.seekingNewcomers) seekNewcomers(id, rollout.record(), one);
+            if (rollout.needsNewcomers() && !one.seekingNewcomers) seekNewcomers(id, rollout.record(), one);
         });
         host.settle().run();
     }

@@ -16,12 +16,12 @@ final class LibraryWarnings implements Filter {
     private static final long QUIET_MILLIS = 60_000;
     private static final int SENTENCES_MAX = 500;
 
-    /** Numbers, and not the digits in members' names. */
+    /** Matches numbers, but not the digits in members' names. */
     private static final Pattern NUMBERS = Pattern.compile("(?<![A-Za-z0-9-])[0-9]+");
 
-    /** Of a member that was taken out; a node says that itself, with what to do. */
-    private static final Pattern OUTSIDER =
-            Pattern.compile("can't do preVote as it is not in|ignore PreVoteRequest .*not in");
+    /** The normal course of an election. The node logs its result, or why there is no leader. */
+    private static final Pattern ELECTION = Pattern.compile(
+            "[pP]reVote|RequestVote|(ignore stale|reject term_unmatched) AppendEntries|raise term|already destroyed");
 
     private final Cache<String, Long> loggedMillis = Caches.create(SENTENCES_MAX);
 
@@ -30,7 +30,7 @@ final class LibraryWarnings implements Filter {
         if (!record.getLevel().equals(Level.WARNING)
                 || !String.valueOf(record.getLoggerName()).startsWith(LIBRARY)) return true;
         String message = String.valueOf(record.getMessage());
-        if (OUTSIDER.matcher(message).find()) return false;
+        if (ELECTION.matcher(message).find()) return false;
         String sentence = NUMBERS.matcher(message).replaceAll("");
         Long before = loggedMillis.getIfPresent(sentence);
         if (before != null && record.getMillis() - before < QUIET_MILLIS) return false;

@@ -243,11 +243,11 @@ public final class ServerMain implements Callable<Integer> {
                 : Instant.MIN;
         if (ends.isAfter(Instant.now())) {
             out.println("  token  " + token + " (administrator; readable by you only; until " + ends + ")");
-            out.println("         a lasting one: ./attune token create YOUR_NAME --role admin --to FILE");
+            out.println("         create a permanent one: attune token create YOUR_NAME --role admin --to FILE");
             out.println("ready. Next:");
             String endpoint = node.apiPort() == 7420 ? "" : " --endpoints " + api;
-            out.println("  echo 'greeting=hello' | ./attune put prod/orders/application.properties --token-file "
-                    + token + endpoint);
+            out.println("  echo 'greeting=hello' | attune put prod/orders/application.properties --token-file " + token
+                    + endpoint);
         } else {
             out.println("ready. " + settings.whereTheTokenIs(node::isAdministratorToken));
         }

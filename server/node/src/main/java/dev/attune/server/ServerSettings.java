@@ -325,12 +325,12 @@ final class ServerSettings {
     /** For a node that wrote no token of its own. */
     String whereTheTokenIs(Predicate<Path> isValid) {
         if (bootstrapTokenFile != null && isValid.test(bootstrapTokenFile))
-            return "The first administrator's token is the one in " + bootstrapTokenFile + ": ./attune cluster status"
+            return "The first administrator's token is the one in " + bootstrapTokenFile + ": attune cluster status"
                     + " --token-file " + bootstrapTokenFile;
         if (bootstrapTokenFile != null && Files.exists(bootstrapTokenFile))
             return "The cluster did not accept the token in " + bootstrapTokenFile
                     + ", which applies only to a new cluster. If you have no"
-                    + " administrator token: ./attune token recover --data-dir " + dataDirectory();
+                    + " administrator token: attune token recover --data-dir " + dataDirectory();
         if (founds)
             return "The first administrator's token lies on the node that initialised the cluster, in its data directory:"
                     + " admin-token.";

@@ -47,7 +47,11 @@ final class LibraryWarningsTest {
     }
 
     @Test
-    void memberThatWasTakenOut_isLeftToTheNodesOwnWords() {
+    void electionMessages_areHidden() {
+        assertThat(warned(0, "Node <attune/n1:1> received invalid RequestVoteResponse from n2:1, term=2"))
+                .isFalse();
+        assertThat(warned(0, "Node <attune/n1:1> steps down when alive nodes don't satisfy quorum, term=4"))
+                .isTrue();
         assertThat(warned(0, "Node <attune/n3:1> can't do preVote as it is not in conf <ConfigurationEntry>."))
                 .isFalse();
         assertThat(warned(0, "Node <attune/n1:1> ignore PreVoteRequest from n3:1 as it is not in conf <x>."))

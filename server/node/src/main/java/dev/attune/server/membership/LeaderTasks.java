@@ -1,6 +1,8 @@
 package dev.attune.server.membership;
 
 import dev.attune.http.metrics.MetricsText;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.server.state.NodeThreads;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -64,11 +66,18 @@ public final class LeaderTasks {
                 // The next leader takes over.
                 if (!leading.getAsBoolean()) return;
                 failed.incrementAndGet();
-                if (!loggedFailure.equals(e.toString())) LOG.warn("event=task-failed task={}", name, e);
+                if (!loggedFailure.equals(e.toString())) log(e);
                 loggedFailure = e.toString();
             } finally {
                 running.set(false);
             }
+        }
+
+        /** Only a bug needs a stack trace. */
+        private void log(RuntimeException failure) {
+            if (failure instanceof AttuneException known && known.code() != ErrorCode.INTERNAL)
+                LOG.warn("event=task-failed task={} reason=\"{}\"", name, failure.getMessage());
+            else LOG.warn("event=task-failed task={}", name, failure);
         }
     }
 }

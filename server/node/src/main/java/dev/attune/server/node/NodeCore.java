@@ -16,6 +16,7 @@ import dev.attune.server.keyspace.RevisionWaiters;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.membership.HashCheck;
+import dev.attune.server.membership.LeaderLog;
 import dev.attune.server.membership.LeaderSearch;
 import dev.attune.server.membership.NodeLoadCache;
 import dev.attune.server.membership.PeerCalls;
@@ -185,6 +186,8 @@ public final class NodeCore implements AutoCloseable {
         followMembers(parts.addresses());
         HashCheck check = new HashCheck(host, log, peers, quarantine);
         threads.timer().scheduleWithFixedDelay(check::run, HASH_CHECK_SECONDS, HASH_CHECK_SECONDS, TimeUnit.SECONDS);
+        LeaderLog leaders = new LeaderLog();
+        threads.timer().scheduleWithFixedDelay(() -> leaders.observe(log.status()), 1, 1, TimeUnit.SECONDS);
         FullDiskMonitor disk = new FullDiskMonitor(parts.room(), log);
         threads.timer().scheduleWithFixedDelay(disk::look, 1, FullDiskMonitor.EVERY_SECONDS, TimeUnit.SECONDS);
         DiskReclaim space = new DiskReclaim(host, log);

@@ -186,10 +186,13 @@ final class CheckedWrite {
     }
 
     private DeliveryStatus succeed(Outcome outcome, FleetTally votes, FleetTally reports, long revision) {
-        end(outcome, "");
-        if (votes.countAll() == 0) return DeliveryStatus.NO_VOTERS.at(revision);
+        if (votes.countAll() == 0) {
+            parts.metrics.count(outcome);
+            return DeliveryStatus.NO_VOTERS.at(revision);
+        }
         String summary = "applied on " + reports.countAgreed() + " of " + reports.countAll() + " instances"
                 + reports.describeInactive().map(keys -> "; " + keys).orElse("");
+        end(outcome, summary);
         return new DeliveryStatus(votes.countAgreed(), summary, "", null, revision)
                 .warn(Optional.of("no instance has checked the release").filter(text -> votes.countAgreed() == 0))
                 .warn(reports.findSilent()
@@ -199,7 +202,6 @@ final class CheckedWrite {
 
     private void end(Outcome outcome, String reason) {
         parts.metrics.count(outcome);
-        if (reason.isEmpty()) return;
         LOG.info(
                 "event=write-{} author={} files={} reason=\"{}\"",
                 outcome.name().toLowerCase(Locale.ROOT).replace('_', '-'),

@@ -48,15 +48,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Executes transitions. A move is one transaction that updates the record, the pointers of its files and the audit log.
  * A mark may need several transactions, which run one after another. Thread-safe; blocks.
  */
 final class TransitionWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(TransitionWriter.class);
 
     private static final int POINTER_BYTES = 512;
 
@@ -132,7 +129,11 @@ final class TransitionWriter {
     }
 
     private KeyspaceClient.Done write(Rollout rollout, Transition transition, String who) {
-        if (transition instanceof Transition.Mark mark) return mark(mark.txns(rollout, Transition.CHANGES_MAX));
+        if (transition instanceof Transition.Mark mark) {
+            KeyspaceClient.Done done = mark(mark.txns(rollout, Transition.CHANGES_MAX));
+            if (done.succeeded()) RolloutLog.logMark(rollout.record(), mark);
+            return done;
+        }
         Transition.Move move = (Transition.Move) transition;
         RolloutRecord next = move.next();
         List<Transition.Part> parts = parts(next, move.pointers());
@@ -149,7 +150,7 @@ final class TransitionWriter {
         all.add(new Transition.Part(List.of(), records));
         Operation.Txn txn = new Transition.Move(next.toHistory(), move.pointers(), move.exact()).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);
-        if (done.succeeded()) told(rollout.record(), next);
+        if (done.succeeded()) reportMove(rollout.record(), next);
         return done;
     }
 
@@ -175,19 +176,9 @@ final class TransitionWriter {
         return next.phase().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private void told(RolloutRecord before, RolloutRecord next) {
+    private void reportMove(RolloutRecord before, RolloutRecord next) {
         meters.moved(next.phase());
-        if (isRoutine(next)) return;
-        LOG.info(
-                "event=rollout-moved environment={} rollout={} from={} to={} step={} targets={} paused={} reason=\"{}\"",
-                next.environment(),
-                next.number(),
-                before.phase(),
-                next.phase(),
-                next.step(),
-                next.targets(),
-                next.paused(),
-                next.reason().replace('"', '\''));
+        if (!isRoutine(next)) RolloutLog.logMove(before, next);
     }
 
     private List<Transition.Part> parts(RolloutRecord next, List<PointerMove> moves) {

@@ -1,0 +1,55 @@
+package dev.attune.services.rollouts;
+
+import dev.attune.rollout.coordinate.InstanceChange;
+import dev.attune.rollout.coordinate.Transition;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.RolloutRecord;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs the steps of rollouts. A leader may see only some of them, so each line says who changed what. */
+final class RolloutLog {
+    private static final Logger LOG = LoggerFactory.getLogger(RolloutLog.class);
+    private static final int FILES_MAX = 5;
+
+    private RolloutLog() {}
+
+    static void logMove(RolloutRecord before, RolloutRecord next) {
+        LOG.info(
+                "event=rollout-moved environment={} rollout={} from={} to={} step={} targets={} paused={} author={} files={} reason=\"{}\"",
+                next.environment(),
+                next.number(),
+                before.phase(),
+                next.phase(),
+                next.step(),
+                next.targets(),
+                next.paused(),
+                next.plan().author(),
+                nameFiles(next),
+                next.reason().replace('"', '\''));
+    }
+
+    /** Logs the restarts that begin, and the instances that the rollout goes on without. */
+    static void logMark(RolloutRecord record, Transition.Mark mark) {
+        for (InstanceChange each : mark.changes()) {
+            boolean dropped = each.next().dropped();
+            if (!dropped && each.next().state() != InstanceState.RESTARTING) continue;
+            LOG.info(
+                    "event=instance-{} environment={} rollout={} instance={} reason=\"{}\"",
+                    dropped ? "dropped" : "restarting",
+                    record.environment(),
+                    record.number(),
+                    each.instance(),
+                    each.next().reason().replace('"', '\''));
+        }
+    }
+
+    private static String nameFiles(RolloutRecord record) {
+        String first = record.plan().files().stream()
+                .limit(FILES_MAX)
+                .map(each -> each.file().toString())
+                .collect(Collectors.joining(","));
+        return record.plan().files().size() > FILES_MAX ? first + ",..." : first;
+    }
+}

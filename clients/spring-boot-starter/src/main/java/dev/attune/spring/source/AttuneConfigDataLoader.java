@@ -3,6 +3,7 @@ package dev.attune.spring.source;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.text.UrlCredentials;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
         if (config.source() == ConfigSource.SNAPSHOT)
             log.warn("no node answers ("
                     + resource.connection().client().connectionStatus() + "); "
-                    + selection.application() + " starts with its local copy, which is "
+                    + selection.application() + " starts with its offline cache, which is "
                     + config.age().toSeconds()
                     + " s old");
         boolean missing = selection.file() != null
@@ -82,11 +83,20 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
                             + connection.properties().endpoints().stream()
                                     .map(UrlCredentials::hideInAddress)
                                     .toList() + ": " + why,
-                    (refusal.isPresent()
-                                    ? "Set attune.token or attune.token-file to a valid token."
-                                    : "Check attune.endpoints, attune.token and attune.environment, and that a node is running.")
+                    advise(resource, config)
                             + " To let the application start without Attune, import optional:attune: instead.");
         if (resource.selection().profile() == null)
             log.warn(resource + " was not read: " + why + "; the application starts with its bundled configuration");
+    }
+
+    private static String advise(AttuneConfigDataResource resource, Config config) {
+        AttuneConnection connection = resource.connection();
+        if (connection.client().refusal().isPresent()) return "Set attune.token or attune.token-file to a valid token.";
+        ErrorCode code = config.failure().map(AttuneException::code).orElse(ErrorCode.UNAVAILABLE);
+        if (code == ErrorCode.NOT_FOUND || code == ErrorCode.PERMISSION_DENIED)
+            return "Check that the token, or the pod's service account, may read "
+                    + connection.properties().environment() + "/"
+                    + resource.selection().application() + ".";
+        return "Check attune.endpoints, attune.token and attune.environment, and that a node is running.";
     }
 }

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeType;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.record.JsonFactories;
-import dev.attune.model.text.Spelling;
+import dev.attune.model.text.SpellChecker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -135,7 +135,7 @@ public final class FlagFileValidator {
     private void checkSpelling(JsonNode flag, JsonPointer path, String name, JsonNodeType type) {
         if (flag.has(name)) return;
         for (Map.Entry<String, JsonNode> member : flag.properties())
-            if (member.getValue().getNodeType() == type && Spelling.countMistakes(member.getKey(), name) <= 2)
+            if (member.getValue().getNodeType() == type && SpellChecker.countMistakes(member.getKey(), name) <= 2)
                 throw invalid(path.appendProperty(member.getKey()), "misspelled", name);
     }
 

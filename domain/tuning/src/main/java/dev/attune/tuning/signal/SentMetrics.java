@@ -1,6 +1,6 @@
 package dev.attune.tuning.signal;
 
-import dev.attune.model.text.Spelling;
+import dev.attune.model.text.SpellChecker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +47,8 @@ public final class SentMetrics {
                 .map(Selector.Matcher::label)
                 .filter(label -> !labels.contains(label) && !SERVER_LABELS.contains(label))
                 .findFirst()
-                .map(label ->
-                        "no series of " + metric + " has the label " + label + Spelling.describeNearest(label, labels));
+                .map(label -> "no series of " + metric + " has the label " + label
+                        + SpellChecker.describeNearest(label, labels));
     }
 
     /** Returns the end of a sentence that names alternatives; empty if there are none. */
@@ -56,6 +56,6 @@ public final class SentMetrics {
         if (contains(metric + "_count") && contains(metric + "_sum"))
             return "; the histogram has no buckets and therefore no quantiles: publish buckets, or use " + metric
                     + "_sum and " + metric + "_count";
-        return Spelling.describeNearest(metric, labelsByMetric.keySet());
+        return SpellChecker.describeNearest(metric, labelsByMetric.keySet());
     }
 }

@@ -1,7 +1,7 @@
 package dev.attune.autopilot.prometheus;
 
 import dev.attune.autopilot.signals.SignalScope;
-import dev.attune.model.text.Spelling;
+import dev.attune.model.text.SpellChecker;
 import dev.attune.tuning.signal.ExternalQuery;
 import dev.attune.tuning.signal.Reading;
 import java.util.List;
@@ -38,7 +38,7 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
                 0,
                 "Alertmanager has never sent the alert " + name + " for " + scope + ", and "
                         + (rules.problem().isEmpty() ? "Prometheus has no such rule" : rules.problem())
-                        + Spelling.describeNearest(name, names));
+                        + SpellChecker.describeNearest(name, names));
     }
 
     /** The route of an alert that has never arrived may be broken, so it is quiet only if Prometheus says so. */

@@ -9,7 +9,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.text.Spelling;
+import dev.attune.model.text.SpellChecker;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.PendingFiles;
@@ -199,7 +199,7 @@ final class PolicyCheck {
             throw invalid(
                     policy,
                     "key: " + key + " is not in " + policy.action().file() + " (expected: a key of that file)"
-                            + Spelling.describeNearest(
+                            + SpellChecker.describeNearest(
                                     key,
                                     keys.keySet().stream()
                                             .filter(each -> Math.abs(each.length() - key.length()) < 8)

@@ -41,6 +41,9 @@ final class CommandInputTest extends SharedNodeFixture {
         assertThat(exits(3, "get speling/ordrs/app.yml")).contains(meant);
         assertThat(exits(3, "set spelling/orders/ap.yaml a=1")).contains(meant);
         assertThat(exits(3, "release spelling --set ordrs/app.yaml:a=1")).contains(meant);
+        assertThat(exits(3, "get spelling/orders/app.properties")).contains(meant);
+        ok("set spelling/orders/db.yaml pool.size=1");
+        assertThat(exits(3, "get spelling/orders/db.yaml pool.sise")).contains("Did you mean pool.size?");
         assertThat(exits(3, "get spelling/orders/app.yaml nokey")).doesNotContain("Did you mean");
         assertThat(ok("instances spelling/Orders")).contains("Did you mean spelling/orders?");
         assertThat(ok("instances spelling/orders")).doesNotContain("Did you mean");

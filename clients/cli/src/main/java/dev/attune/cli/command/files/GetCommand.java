@@ -13,10 +13,14 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.SpellChecker;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,7 +97,17 @@ public final class GetCommand extends BaseCommand {
     }
 
     private String findValue(Document document, String name) {
-        return KeyEdits.get(document, name, profile).orElseThrow(() -> KeyEdits.noSuchKey(document, name));
+        return KeyEdits.get(document, name, profile).orElseThrow(() -> {
+            AttuneException missing = KeyEdits.noSuchKey(document, name);
+            Set<String> keys = Objects.requireNonNullElse(document.keys(), Map.<String, String>of())
+                    .keySet();
+            // The message already names a key below the given one.
+            return SpellChecker.findNearest(name, keys)
+                    .filter(key -> !key.equals(name) && !key.startsWith(name + ".") && !key.startsWith(name + "["))
+                    .map(key ->
+                            new AttuneException(missing.code(), missing.getMessage() + " Did you mean " + key + "?"))
+                    .orElse(missing);
+        });
     }
 
     private void print(byte[] text) {

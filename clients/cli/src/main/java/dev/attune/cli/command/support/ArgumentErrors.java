@@ -2,7 +2,7 @@ package dev.attune.cli.command.support;
 
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Terminal;
-import dev.attune.model.text.Spelling;
+import dev.attune.model.text.SpellChecker;
 import dev.attune.model.text.UrlCredentials;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,7 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
             List<String> names = new ArrayList<>();
             for (OptionSpec each : command.getCommandSpec().options())
                 if (!each.hidden()) names.addAll(List.of(each.names()));
-            return "unknown option " + word + suggest(Spelling.findNearest(word, names))
+            return "unknown option " + word + suggest(SpellChecker.findNearest(word, names))
                     + (command.getCommandName().equals("set")
                             ? " (put -- before a value that starts with a dash)"
                             : "");
@@ -83,7 +83,7 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
                     .toList();
             String synonym = SYNONYMS.getOrDefault(word, word);
             String prefix = command.getCommandSpec().qualifiedName() + " ";
-            Optional<String> nearest = Spelling.findNearest(names.contains(synonym) ? synonym : word, names)
+            Optional<String> nearest = SpellChecker.findNearest(names.contains(synonym) ? synonym : word, names)
                     .map(name -> FormerNames.toPresentCommand(prefix + name).replace(prefix, ""));
             return "unknown command '" + word + "'" + suggest(nearest);
         }

@@ -7,7 +7,7 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.text.Spelling;
+import dev.attune.model.text.SpellChecker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,9 @@ public final class NameSuggester {
         try {
             for (String part : address) {
                 List<String> names = listNames(corrected);
-                Optional<String> name = names.contains(part) ? Optional.of(part) : Spelling.findNearest(part, names);
+                Optional<String> name =
+                        names.contains(part) ? Optional.of(part) : SpellChecker.findNearest(part, names);
+                if (name.isEmpty() && corrected.size() == 2) name = findLikelyFile(part, names);
                 if (name.isEmpty()) break;
                 corrected.add(name.get());
             }
@@ -38,13 +40,21 @@ public final class NameSuggester {
                 : Optional.of(String.join("/", corrected));
     }
 
+    /** Returns the application's only file, or one that differs only in its extension. */
+    private static Optional<String> findLikelyFile(String file, List<String> files) {
+        String stem = file.substring(0, file.lastIndexOf('.') + 1);
+        return files.stream()
+                .filter(each -> files.size() == 1 || (!stem.isEmpty() && each.startsWith(stem)))
+                .findFirst();
+    }
+
     /** Returns another name that is similar to the last part of an existing address. */
     Optional<String> findSimilar(List<String> address) {
         List<String> parent = address.subList(0, address.size() - 1);
         String name = address.get(parent.size());
         List<String> others = new ArrayList<>(listNames(parent));
         others.remove(name);
-        return Spelling.findNearest(name, others);
+        return SpellChecker.findNearest(name, others);
     }
 
     private List<String> listNames(List<String> parent) {

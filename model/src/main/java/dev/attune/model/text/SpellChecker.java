@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the names that a misspelled one may stand for. Ignores letter case. */
-public final class Spelling {
+public final class SpellChecker {
     private static final int SUGGESTIONS_MAX = 3;
     // The distance takes quadratic time, for each of thousands of names.
     private static final int COMPARED_LENGTH = 64;
 
-    private Spelling() {}
+    private SpellChecker() {}
 
     /** Returns the most similar name, if it is close enough to be what the word means. A prefix counts as one mistake. */
     public static Optional<String> findNearest(String word, Collection<String> names) {

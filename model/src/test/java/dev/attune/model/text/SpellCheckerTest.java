@@ -5,25 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class SpellingTest {
+final class SpellCheckerTest {
     private static final List<String> NAMES = List.of("billing", "orders", "prod", "staging");
 
     @Test
     void typingMistake_findsItsName() {
         for (String word : List.of("ordrs", "odrers", "ORDERS", "orderss", "ord"))
-            assertThat(Spelling.findNearest(word, NAMES)).as(word).contains("orders");
+            assertThat(SpellChecker.findNearest(word, NAMES)).as(word).contains("orders");
     }
 
     @Test
     void unrelatedOrVeryShortWord_findsNothing() {
         for (String word : List.of("payments", "dev", "p", ""))
-            assertThat(Spelling.findNearest(word, NAMES)).as(word).isEmpty();
+            assertThat(SpellChecker.findNearest(word, NAMES)).as(word).isEmpty();
     }
 
     @Test
     void description_listsTheThreeNearest() {
-        assertThat(Spelling.describeNearest("stagin", NAMES)).startsWith("; nearest names: staging, ");
-        assertThat(Spelling.describeNearest("stagin", NAMES).split(",", -1)).hasSize(3);
-        assertThat(Spelling.describeNearest("stagin", List.of())).isEmpty();
+        assertThat(SpellChecker.describeNearest("stagin", NAMES)).startsWith("; nearest names: staging, ");
+        assertThat(SpellChecker.describeNearest("stagin", NAMES).split(",", -1)).hasSize(3);
+        assertThat(SpellChecker.describeNearest("stagin", List.of())).isEmpty();
     }
 }

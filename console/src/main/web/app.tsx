@@ -4,8 +4,8 @@ import { followChanges } from "./api/events";
 import { Frame } from "./frame/frame";
 import { Session, logInFromAddress } from "./frame/session";
 import { followLinks } from "./components/here";
-import { onPreference } from "./components/preferences";
-import { watchDrafts } from "./release/drafts";
+import { onPreference } from "./state/preferences";
+import { watchDrafts } from "./components/drafts";
 import { loadServerMessages } from "./i18n/server";
 
 followLinks();

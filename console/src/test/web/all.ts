@@ -2,6 +2,7 @@ import "./archive";
 import "./components";
 import "./content";
 import "./flags";
+import "./layers";
 import "./lines";
 import "./members";
 import "./merge";

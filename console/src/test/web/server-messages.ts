@@ -1,6 +1,6 @@
 import { deepEqual, equal } from "node:assert/strict";
 import { test } from "node:test";
-import { preferences } from "../../main/web/components/preferences";
+import { preferences } from "../../main/web/state/preferences";
 import { loadServerMessages, localize } from "../../main/web/i18n/server";
 import { catalog, toChinese } from "../../main/web/i18n/server/zh";
 

@@ -11,6 +11,8 @@ export interface Version extends Content {
   release: number;
 }
 
+export const FILE_BYTES_MAX = 2 * 1024 * 1024;
+
 export const NO_FILE: Version = { release: 0, text: "", encoding: "utf-8" };
 
 /** A key as the server parsed it. The position is that of its value, counted from 1. */

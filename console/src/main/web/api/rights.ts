@@ -1,4 +1,4 @@
-import { Store } from "../ui/store";
+import { Store } from "../state/store";
 import { t } from "../i18n/words";
 import type { Coordinate } from "./types";
 

@@ -12,7 +12,7 @@ import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
 import { t } from "../i18n/words";
-import { prefer, preferences } from "./preferences";
+import { prefer, preferences } from "../state/preferences";
 import { Values } from "./values";
 
 const CONTEXT_LINES = 3;

@@ -1,7 +1,7 @@
 import { api } from "../api/http";
 import { useLive, type Live } from "../api/live";
 import type { InstanceCount, ListedFile } from "../api/types";
-import { findDraft } from "../release/drafts";
+import { findDraft } from "./drafts";
 import { Pill } from "../ui/status";
 import { Table } from "../ui/table";
 import { Ago } from "../ui/time";

@@ -11,7 +11,7 @@ import { FormValues } from "../ui/form";
 import { t } from "../i18n/words";
 import { useEnvironmentNames } from "./environment";
 import { at, go } from "./here";
-import { openDrafts } from "../release/drafts";
+import { openDrafts } from "./drafts";
 
 /** The attributes of a field for a name. The server has the complete rules. */
 export function nameRules() {

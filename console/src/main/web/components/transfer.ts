@@ -1,5 +1,5 @@
+import { FILE_BYTES_MAX } from "../api/files";
 import { invalidInput } from "../api/http";
-import { FILE_BYTES_MAX } from "../release/editing";
 import { decodeContent, encodeContent, type Content } from "../text/content";
 import { t } from "../i18n/words";
 

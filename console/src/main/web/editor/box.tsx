@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Check } from "../api/types";
-import { useKeys } from "../components/keys";
+import { useKeys } from "../ui/keys";
 import type { Editor, EditorOptions, Place } from "./editor";
 
 interface Props extends EditorOptions {

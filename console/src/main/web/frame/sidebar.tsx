@@ -1,7 +1,7 @@
 import { useEnvironments, useEstate } from "../api/estate";
 import { EnvironmentName, environmentTone, useEnvironmentNames } from "../components/environment";
 import { at, go, type Here } from "../components/here";
-import { prefer } from "../components/preferences";
+import { prefer } from "../state/preferences";
 import { Icon } from "../ui/icon";
 import { Menu } from "../ui/menu";
 import { Count } from "../ui/status";

@@ -1,4 +1,4 @@
-import { preferences } from "../components/preferences";
+import { preferences } from "../state/preferences";
 
 let toChinese: ((message: string) => string) | undefined;
 

@@ -1,4 +1,4 @@
-import { preferences } from "../components/preferences";
+import { preferences } from "../state/preferences";
 import { en, type Words } from "./en";
 import { zh } from "./zh";
 

@@ -7,7 +7,7 @@ import type { InstancePage } from "../api/types";
 import { ConnectGuide } from "../components/connect";
 import { at, go } from "../components/here";
 import { nameRules } from "../components/new-file";
-import { prefer } from "../components/preferences";
+import { prefer } from "../state/preferences";
 import { DEFAULT_PLAN } from "../release/plan";
 import { startRollout, toFileEdit } from "../release/submit";
 import { Button } from "../ui/button";

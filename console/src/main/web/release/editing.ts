@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { filePath, type Version } from "../api/files";
+import { FILE_BYTES_MAX, filePath, type Version } from "../api/files";
 import { call, invalidInput } from "../api/http";
 import { ONCE, useReading, type Live } from "../api/live";
 import type { Check, Coordinate } from "../api/types";
 import { encodeContent, isSameContent, type Content } from "../text/content";
 import { t } from "../i18n/words";
-import { discardDraft, findDraft, saveDraft, useDrafts, type Draft } from "./drafts";
+import { discardDraft, findDraft, saveDraft, useDrafts, type Draft } from "../components/drafts";
 
 /** The editing state of one open file. */
 export interface Editing {
@@ -57,7 +57,6 @@ export function useEditing(file: Coordinate, current: Version): Editing {
   };
 }
 
-export const FILE_BYTES_MAX = 2 * 1024 * 1024;
 const TYPING_PAUSE_MILLIS = 250;
 
 /** Asks the server what releasing a draft would do. */

@@ -4,7 +4,7 @@ import type { Coordinate } from "../api/types";
 import type { Content } from "../text/content";
 import { lines } from "../text/lines";
 import { splitLines, type Conflict } from "../text/merge";
-import type { Draft } from "./drafts";
+import type { Draft } from "../components/drafts";
 
 /** A key that both sides set in different places. A merge by lines keeps both entries, and the later one would win. */
 type KeyConflict = Record<"mine" | "theirs", SourceEntry>;

@@ -9,7 +9,7 @@ import { FormDialog, openDialog } from "../ui/dialog";
 import { Checkbox } from "../ui/fields";
 import { Notice } from "../ui/status";
 import { t } from "../i18n/words";
-import { findDraft, saveDraft, type Draft } from "./drafts";
+import { findDraft, saveDraft, type Draft } from "../components/drafts";
 import type { Editing } from "./editing";
 import { findKeyConflicts, keepEntries } from "./key-conflicts";
 

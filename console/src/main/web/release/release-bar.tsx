@@ -1,14 +1,14 @@
 import type { Live } from "../api/live";
 import type { Check } from "../api/types";
 import { at, go } from "../components/here";
-import { useKeys } from "../components/keys";
+import { useKeys } from "../ui/keys";
 import { Button } from "../ui/button";
 import { confirmAction, openDialog } from "../ui/dialog";
 import { ErrorNotice } from "../ui/shown";
 import { Notice } from "../ui/status";
 import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
-import { discardDraft, findDraft, isVolatile } from "./drafts";
+import { discardDraft, findDraft, isVolatile } from "../components/drafts";
 import type { Editing } from "./editing";
 import { CheckSummary, ReleaseDialog } from "./release-dialog";
 

@@ -18,7 +18,7 @@ import { Notice, Pill } from "../ui/status";
 import { fully } from "../ui/time";
 import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
-import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "./drafts";
+import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "../components/drafts";
 import { checkDraft } from "./editing";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";

@@ -8,7 +8,7 @@ import { changesFile } from "../components/rollouts";
 import { encodeContent, toContentBody, type Content, type ContentBody } from "../text/content";
 import { splitList } from "../ui/form";
 import { t } from "../i18n/words";
-import type { Draft } from "./drafts";
+import type { Draft } from "../components/drafts";
 import { DEFAULT_PLAN, isDefault, requireDueTime, toRolloutRequest, type Plan } from "./plan";
 import { showToast } from "../ui/toast";
 import { localize } from "../i18n/server";

@@ -1,4 +1,10 @@
-import type { Difference } from "../api/types";
+/** A line of a diff, with its numbers in the old and the new text. */
+export interface DiffLine {
+  kind: "same" | "removed" | "added";
+  before?: number;
+  after?: number;
+  text: string;
+}
 
 /** A run of lines that differs: these of the old text are replaced by those of the new one. Positions count from 0. */
 export interface Hunk {
@@ -91,13 +97,13 @@ function retrace(trail: Int32Array[], middle: number, oldEnd: number, newEnd: nu
 }
 
 /** Two texts as one list of lines: equal, removed and added ones. */
-export function differenceOf(before: string, after: string): Difference {
+export function differenceOf(before: string, after: string): { lines: DiffLine[] } {
   // The end of the last line begins no other one, unless just that is different.
   const whole = [before, after].every((text) => text === "" || /[\r\n]$/.test(text));
   const split = (text: string) => (text === "" ? [] : lines(text).slice(0, whole ? -1 : undefined));
   const old = split(before);
   const now = split(after);
-  const shown: Difference["lines"] = [];
+  const shown: DiffLine[] = [];
   let at = 0;
   const equal = (to: number, shift: number) => {
     for (; at < to; at++) shown.push({ kind: "same", before: at + 1, after: at + shift + 1, text: old[at]! });
@@ -110,5 +116,5 @@ export function differenceOf(before: string, after: string): Difference {
     shift = each.newTo - each.oldTo;
   }
   equal(old.length, shift);
-  return { lines: shown, keys: [] };
+  return { lines: shown };
 }

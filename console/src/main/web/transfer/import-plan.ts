@@ -4,7 +4,7 @@ import { fileLabel, filePath, listCurrentFiles, locate, readCurrentRelease, read
 import { api, call, toProblem } from "../api/http";
 import { readAgain } from "../api/live";
 import type { FileSettings } from "../api/types";
-import type { Draft } from "../release/drafts";
+import type { Draft } from "../components/drafts";
 import { fromContentBody, toBase64 } from "../text/content";
 import { localize } from "../i18n/server";
 import type { Archive } from "./archive";

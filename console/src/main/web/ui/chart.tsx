@@ -1,6 +1,6 @@
 import type uPlot from "uplot";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { preferences } from "../components/preferences";
+import { preferences } from "../state/preferences";
 import { useTheme } from "./colors";
 
 /** A time in epoch milliseconds, and the value then. Null is a gap. */

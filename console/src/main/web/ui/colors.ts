@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { preferences } from "../components/preferences";
+import { preferences } from "../state/preferences";
 
 /** Resolves a color token for a canvas, which does not understand CSS variables. */
 export function resolveColor(token: string): string {

@@ -7,7 +7,7 @@ import { opened } from "./dialog-state";
 import { Field } from "./fields";
 import { Form, FormValues, type FormProps } from "./form";
 import { ErrorNotice } from "./shown";
-import { useStore } from "./store";
+import { useStore } from "../state/store";
 
 /** Shows a dialog in place of the one that is open. */
 export function openDialog(dialog: JSX.Element): void {

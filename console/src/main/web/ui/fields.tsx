@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useId, useRef } from "preact/hooks";
-import { useKeys } from "../components/keys";
+import { useKeys } from "./keys";
 import { t } from "../i18n/words";
 import { Button } from "./button";
 

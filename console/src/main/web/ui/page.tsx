@@ -1,8 +1,5 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { setQuery } from "../components/here";
-import { t } from "../i18n/words";
-import { Count } from "./status";
 
 interface PageProps {
   title: string;
@@ -43,24 +40,5 @@ export function Page({ title, crumbs = [], status, actions, children }: PageProp
       </header>
       {children}
     </main>
-  );
-}
-
-/** The tabs of a page. The selected one is in the query, so a link restores it. */
-export function Tabs({ tabs, chosen }: { tabs: { id: string; name: string; count?: number }[]; chosen: string }) {
-  return (
-    <nav class="tabs" aria-label={t.sections}>
-      {tabs.map(({ id, name, count }, i) => (
-        <button
-          type="button"
-          key={id}
-          aria-current={id === chosen ? "page" : undefined}
-          onClick={() => setQuery({ tab: i === 0 ? undefined : id, key: undefined }, "push")}
-        >
-          {name}
-          <Count of={count} />
-        </button>
-      ))}
-    </nav>
   );
 }

@@ -1,5 +1,5 @@
 import uPlot from "uplot";
-import { preferences } from "../components/preferences";
+import { preferences } from "../state/preferences";
 import { t } from "../i18n/words";
 import type { ChartProps } from "./chart";
 import { resolveColor } from "./colors";

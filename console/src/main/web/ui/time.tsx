@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { preferences } from "../components/preferences";
+import { preferences } from "../state/preferences";
 import { t } from "../i18n/words";
 
 const DAY = 86_400_000;

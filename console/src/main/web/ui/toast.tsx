@@ -1,5 +1,5 @@
 import { Notice } from "./status";
-import { Store, useStore } from "./store";
+import { Store, useStore } from "../state/store";
 
 const VISIBLE_MILLIS = 5_000;
 const current = new Store<{ text: string; warning?: string } | undefined>(undefined);

@@ -1,6 +1,7 @@
 import { checkAdministrator, currentUser } from "../../api/rights";
 import { Card } from "../../ui/card";
-import { Page, Tabs } from "../../ui/page";
+import { Tabs } from "../../components/tabs";
+import { Page } from "../../ui/page";
 import { Notice } from "../../ui/status";
 import { t } from "../../i18n/words";
 import { GrantList } from "./grants";

@@ -6,7 +6,7 @@ import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate, EnvironmentSettings } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
 import { at, go } from "../../components/here";
-import { openDrafts, type Draft } from "../../release/drafts";
+import { openDrafts, type Draft } from "../../components/drafts";
 import { PlanFields, TimeFields, toPlan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
 import { releaseChange } from "../../release/submit";

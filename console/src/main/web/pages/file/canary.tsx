@@ -8,7 +8,7 @@ import type { CanaryRule, Coordinate } from "../../api/types";
 import { ContentDiff } from "../../components/difference";
 import { at, go } from "../../components/here";
 import { formatLabels } from "../../text/labels";
-import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "../../release/drafts";
+import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "../../components/drafts";
 import { toContentBody, type Content } from "../../text/content";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";

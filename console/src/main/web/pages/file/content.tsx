@@ -6,7 +6,7 @@ import { checkPermission } from "../../api/rights";
 import type { Check, Coordinate, Releases } from "../../api/types";
 import { EditorBox } from "../../editor/box";
 import { setQuery } from "../../components/here";
-import { useKeys } from "../../components/keys";
+import { useKeys } from "../../ui/keys";
 import { useCheck, useEditing, type Editing } from "../../release/editing";
 import { MergeNotice } from "../../release/merge-notice";
 import { ReleaseBar } from "../../release/release-bar";

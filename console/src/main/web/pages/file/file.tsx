@@ -9,13 +9,14 @@ import { Delivery, Instances, UnreachableNotices, useCounts } from "../../compon
 import { NewFileDialog } from "../../components/new-file";
 import { useRolloutOf } from "../../components/rollouts";
 import { downloadContent, pickFiles, readUpload } from "../../components/transfer";
-import { openDrafts } from "../../release/drafts";
+import { openDrafts } from "../../components/drafts";
 import { RollbackDialog } from "../../release/rollback-dialog";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { openDialog } from "../../ui/dialog";
 import { Menu } from "../../ui/menu";
-import { Page, Tabs } from "../../ui/page";
+import { Tabs } from "../../components/tabs";
+import { Page } from "../../ui/page";
 import { Shown } from "../../ui/shown";
 import { Notice, Pill } from "../../ui/status";
 import { t } from "../../i18n/words";

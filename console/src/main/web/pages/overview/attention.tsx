@@ -6,7 +6,7 @@ import type { Change } from "../../api/types";
 import { EnvironmentName } from "../../components/environment";
 import { at } from "../../components/here";
 import { rolloutStatus } from "../../components/rollouts";
-import { useDrafts } from "../../release/drafts";
+import { useDrafts } from "../../components/drafts";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { Count, Pill, type Status } from "../../ui/status";

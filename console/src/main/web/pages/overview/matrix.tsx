@@ -4,7 +4,7 @@ import { api } from "../../api/http";
 import { ONCE, useLive, type Live } from "../../api/live";
 import { at } from "../../components/here";
 import { UnreachableNotices, sumInstances } from "../../components/instances";
-import { prefer, preferences } from "../../components/preferences";
+import { prefer, preferences } from "../../state/preferences";
 import { rolloutStatus } from "../../components/rollouts";
 import { Card } from "../../ui/card";
 import { Filter, matchesFilter, toggleItem } from "../../ui/fields";

@@ -7,7 +7,7 @@ import type { InstancePage, Rollout } from "../../api/types";
 import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
 import { RolloutTable, rolloutStatus } from "../../components/rollouts";
-import { openDrafts } from "../../release/drafts";
+import { openDrafts } from "../../components/drafts";
 import { MoveCards, RollbackDialog, type Move } from "../../release/rollback-dialog";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";

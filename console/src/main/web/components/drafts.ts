@@ -1,10 +1,10 @@
 import { fileLabel, type Version } from "../api/files";
 import { currentUser } from "../api/rights";
 import type { Coordinate } from "../api/types";
-import { at, go } from "../components/here";
+import { at, go } from "./here";
 import { isSameContent, type Content } from "../text/content";
 import { confirmAction } from "../ui/dialog";
-import { Store, useStore } from "../ui/store";
+import { Store, useStore } from "../state/store";
 import { t } from "../i18n/words";
 
 /** Unreleased content of a file. */

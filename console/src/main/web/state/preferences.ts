@@ -1,4 +1,4 @@
-/** What this browser remembers of its reader's taste. */
+/** The user's preferences, which this browser stores. */
 interface Preferences {
   language: "en" | "zh";
   theme: "system" | "light" | "dark";
@@ -37,7 +37,7 @@ export const preferences = stored();
 
 let changed = () => {};
 
-/** Has the whole page drawn anew when a preference changes. */
+/** Redraws the whole page when a preference changes. */
 export function onPreference(draw: () => void): void {
   changed = draw;
   show();

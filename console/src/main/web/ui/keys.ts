@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { preferences } from "./preferences";
+import { preferences } from "../state/preferences";
 
-/** What each key does on a page: `Mod+k` is Ctrl or Command with K, `e` the bare letter, which counts outside fields only. */
+/** Binds shortcuts. `Mod+k` is Ctrl or Command with K. A bare letter such as `e` works only outside fields. */
 export function useKeys(keys: Record<string, () => void>): void {
   const now = useRef(keys);
   now.current = keys;

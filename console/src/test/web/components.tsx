@@ -1,4 +1,4 @@
-import { doesNotMatch, equal, match } from "node:assert/strict";
+import { deepEqual, doesNotMatch, equal, match } from "node:assert/strict";
 import { test } from "node:test";
 import { render } from "preact-render-to-string";
 import { checkPermission, currentUser } from "../../main/web/api/rights";
@@ -6,6 +6,8 @@ import { findGuardLimit } from "../../main/web/pages/rollout/guards";
 import { ContentDiff } from "../../main/web/components/difference";
 import { FileStatuses, UnreachableNotices } from "../../main/web/components/instances";
 import { Match } from "../../main/web/frame/finds";
+import { findManualPath } from "../../main/web/frame/manual";
+import { findAuditedAccess } from "../../main/web/pages/admin/audit-rows";
 import { Button } from "../../main/web/ui/button";
 import { Table } from "../../main/web/ui/table";
 
@@ -72,4 +74,34 @@ test("an instance's keys with the same effect are counted, not listed", () => {
   );
   equal(html.match(/data-tone="idle"/g)?.length, 1);
   match(html, /3 keys/);
+});
+
+test("each screen links to its page of the manual", () => {
+  deepEqual(
+    [
+      "",
+      "admin",
+      "envs/prod",
+      "envs/prod/flags",
+      "envs/prod/apps/flags/files/rollouts",
+      "envs/prod/apps/a/policies/p",
+    ].map((address) => findManualPath({ path: address.split("/"), query: new URLSearchParams() })),
+    ["use/console/", "operate/access/", "use/files/", "use/feature-flags/", "use/files/", "use/tuning/"],
+  );
+});
+
+test("the audit log shows names in place of token ids", () => {
+  const id = "43fde8fc353a1e27";
+  const name = (action: string, target: string, detail: string) =>
+    findAuditedAccess({ action, target, detail, who: "ana", number: 1, revision: 1, time: "", hash: "" })?.name;
+  deepEqual(
+    [
+      name("login", id, "scoped [a, b] ldap"),
+      name("session.end", `${id}.${id}`, ""),
+      name("token.create", `${id} build server`, "reader"),
+      name("token.revoke", id, "ci"),
+      name("key.put", id, ""),
+    ],
+    ["ana", "ana", "build server", "ci", undefined],
+  );
 });

@@ -6,7 +6,7 @@ import { test } from "node:test";
 const ROOT = "src/main/web";
 
 /** A folder imports only from the folders before it. */
-const LAYERS = "state i18n text api ui components editor release transfer pages frame".split(" ");
+const LAYERS = "state i18n text api ui flags components editor release transfer pages frame".split(" ");
 
 test("the folders have no import cycle", () => {
   const layerOf = (path: string) => LAYERS.indexOf(path.split(sep)[0]!);

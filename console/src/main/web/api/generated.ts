@@ -636,6 +636,9 @@ export interface components {
             /** @description With PREPARE, the change to check. */
             update?: null | components["schemas"]["ConfigEvent"];
         };
+        DraftDiffResponse: {
+            keys: components["schemas"]["DiffResponseKey"][];
+        };
         DraftRequest: {
             text?: string;
             base64?: string;
@@ -1356,6 +1359,10 @@ export interface components {
         ManagedPath: {
             path: string;
             origin: string;
+        };
+        ManualInfo: {
+            /** @description Ends with a slash. Absent if the node has no --manual-url. */
+            url?: string;
         };
         MemberInfo: {
             id: string;
@@ -2683,6 +2690,7 @@ export type DiffResponse = components['schemas']['DiffResponse'];
 export type DiffResponseKey = components['schemas']['DiffResponseKey'];
 export type DiffResponseLine = components['schemas']['DiffResponseLine'];
 export type DirectiveEvent = components['schemas']['DirectiveEvent'];
+export type DraftDiffResponse = components['schemas']['DraftDiffResponse'];
 export type DraftRequest = components['schemas']['DraftRequest'];
 export type DraftRequestEdit = components['schemas']['DraftRequestEdit'];
 export type DraftResponse = components['schemas']['DraftResponse'];
@@ -2773,6 +2781,7 @@ export type LoginRequest = components['schemas']['LoginRequest'];
 export type LoginResponse = components['schemas']['LoginResponse'];
 export type LoginStart = components['schemas']['LoginStart'];
 export type ManagedPath = components['schemas']['ManagedPath'];
+export type ManualInfo = components['schemas']['ManualInfo'];
 export type MemberInfo = components['schemas']['MemberInfo'];
 export type MemberList = components['schemas']['MemberList'];
 export type MemberReport = components['schemas']['MemberReport'];

@@ -33,7 +33,7 @@ function Layout() {
   return (
     <div class="frame">
       <Sidebar env={env} here={here} open={menuOpen} />
-      <TopBar env={env} menuOpen={menuOpen} toggleMenu={() => setMenuOpen(!menuOpen)} />
+      <TopBar env={env} here={here} menuOpen={menuOpen} toggleMenu={() => setMenuOpen(!menuOpen)} />
       <Fragment key={`${here.path.join("/")}?${here.query.get("cluster")}`}>{pageAt(here, env)}</Fragment>
     </div>
   );

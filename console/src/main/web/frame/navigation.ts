@@ -21,7 +21,7 @@ export function listNavigation(env: string, estate: Estate | undefined): { name?
         { icon: "overview", name: t.overview, to: at.home, global: true },
         { icon: "applications", name: t.applications, to: at.environment(env) },
         { icon: "flags", name: t.featureFlags, to: at.section(env, "flags") },
-        { icon: "compare", name: t.compare, to: at.compare(env) },
+        { icon: "compare", name: t.promotion, to: at.compare(env) },
       ],
     },
     {

@@ -2,7 +2,7 @@ import { useEstate } from "../api/estate";
 import { useHealth } from "../api/health";
 import { currentUser } from "../api/rights";
 import { environmentTone } from "../components/environment";
-import { at } from "../components/here";
+import { at, type Here } from "../components/here";
 import { useKeys } from "../ui/keys";
 import { prefer, preferences } from "../state/preferences";
 import { closeDialog, openDialog } from "../ui/dialog";
@@ -11,9 +11,17 @@ import { Pill } from "../ui/status";
 import { offset } from "../ui/time";
 import { t } from "../i18n/words";
 import { AccountDialog } from "./account";
+import { ManualLink } from "./manual";
 import { Palette } from "./palette";
 
-export function TopBar({ env, menuOpen, toggleMenu }: { env: string; menuOpen: boolean; toggleMenu: () => void }) {
+interface Props {
+  env: string;
+  here: Here;
+  menuOpen: boolean;
+  toggleMenu: () => void;
+}
+
+export function TopBar({ env, here, menuOpen, toggleMenu }: Props) {
   const search = () => openDialog(<Palette close={closeDialog} />);
   useKeys({ "Mod+k": search });
   const utc = preferences.zone === "utc";
@@ -36,6 +44,7 @@ export function TopBar({ env, menuOpen, toggleMenu }: { env: string; menuOpen: b
       </button>
       <RunningRollouts />
       <ServerHealth />
+      <ManualLink here={here} />
       <button
         type="button"
         class="button plain wide-only"

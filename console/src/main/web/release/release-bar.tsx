@@ -2,6 +2,7 @@ import type { Live } from "../api/live";
 import type { Check } from "../api/types";
 import { at, go } from "../components/here";
 import { useKeys } from "../ui/keys";
+import { summarizeKeys } from "../flags/changes";
 import { Button } from "../ui/button";
 import { confirmAction, openDialog } from "../ui/dialog";
 import { ErrorNotice } from "../ui/shown";
@@ -40,12 +41,13 @@ export function ReleaseBar({ editing, check, typing }: Props) {
   const discard = () =>
     confirmAction({ action: t.discardDraft, effect: t.draftIsLost(file.file), run: () => discardDraft(file) });
   const result = typing ? undefined : check.value;
+  const keys = summarizeKeys(file.file, base, editing.draft.content, result?.keys);
   return (
     <div class="release-bar card stack tight">
       {check.problem && <ErrorNotice problem={check.problem} />}
       {result?.problem && <Notice tone="failed">{localize(result.problem.detail)}</Notice>}
       <div class="row">
-        <strong>{result?.keys.length ? t.keysChanged(result.keys.length) : t.draft}</strong>
+        <strong>{keys.length > 0 ? t.keysChanged(keys.length) : t.draft}</strong>
         {result && <CheckSummary check={result} />}
         <small class="grow">{isVolatile(file) && t.draftVolatile}</small>
         <Button label={t.discard} onClick={discard} />

@@ -7,6 +7,7 @@ import { checkPermission } from "../api/rights";
 import type { ChangeDetails, Check } from "../api/types";
 import { ContentDiff } from "../components/difference";
 import { at, go } from "../components/here";
+import { summarizeKeys } from "../flags/changes";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
 import { FormDialog, closeDialog } from "../ui/dialog";
@@ -155,7 +156,11 @@ function DraftReview({ draft, check }: { draft: Draft; check: Check | undefined 
       {check && check.unresolved.length > 0 && (
         <Notice tone="warning">{t.unresolved(check.unresolved.join(", "))}</Notice>
       )}
-      <ContentDiff before={draft.base} after={draft.content} keys={draft.base.release > 0 ? check?.keys : []} />
+      <ContentDiff
+        before={draft.base}
+        after={draft.content}
+        keys={draft.base.release > 0 ? summarizeKeys(draft.file.file, draft.base, draft.content, check?.keys) : []}
+      />
     </Card>
   );
 }

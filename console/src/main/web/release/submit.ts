@@ -125,14 +125,21 @@ export async function submitDrafts(
   }
   const id = await submitChange(env, edits, message, emergency ? DEFAULT_PLAN : plan, revises);
   if (!startsNow) return at.change(env, id);
-  const path = api`envs/${env}/changes/${id}`;
+  return closeOnFailure(env, id, emergency ? releaseInEmergency(env, id, message) : releaseChange(env, id, plan));
+}
+
+/** Releases a change request past approvals and freezes, and returns its address. */
+export async function releaseInEmergency(env: string, id: string, message: string): Promise<string> {
+  await write("POST", api`envs/${env}/changes/${id}/release`, { query: { emergency: true, message } });
+  return at.change(env, id);
+}
+
+/** Closes a request that was made only for this release, if the release fails. The server keeps one that is being released. */
+export async function closeOnFailure(env: string, id: string, release: Promise<string>): Promise<string> {
   try {
-    if (!emergency) return await releaseChange(env, id, plan);
-    await write("POST", `${path}/release`, { query: { emergency, message } });
-    return at.change(env, id);
+    return await release;
   } catch (failure) {
-    // The drafts stay in the dialog, so the request is of no further use. The server keeps one that is being released.
-    await call("POST", `${path}/close`).catch(() => undefined);
+    await call("POST", api`envs/${env}/changes/${id}/close`).catch(() => undefined);
     throw failure;
   }
 }

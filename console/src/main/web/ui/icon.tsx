@@ -1,6 +1,7 @@
 import arrowCounterclockwise from "bootstrap-icons/icons/arrow-counterclockwise.svg";
 import arrowLeftRight from "bootstrap-icons/icons/arrow-left-right.svg";
 import bell from "bootstrap-icons/icons/bell.svg";
+import book from "bootstrap-icons/icons/book.svg";
 import boxes from "bootstrap-icons/icons/boxes.svg";
 import checkLg from "bootstrap-icons/icons/check-lg.svg";
 import chevronDown from "bootstrap-icons/icons/chevron-down.svg";
@@ -54,6 +55,7 @@ const ICONS = {
   history: clockHistory,
   idle: circle,
   instances: cpu,
+  manual: book,
   menu: list,
   more: threeDots,
   notifications: bell,

@@ -6,14 +6,14 @@ import { t, translate } from "../i18n/words";
 import { Icon } from "./icon";
 import { clock } from "./time";
 
-/** Shows a failure: its translated error code, followed by the server's detail. */
+/** Shows a failure: its translated error code, followed by the server's detail. A refusal states only its reason. */
 export function ErrorNotice({ problem, children }: { problem: Problem; children?: ComponentChildren }) {
   const meaning = translate(t.problems, problem.code, "");
   return (
     <div class="notice trouble" data-tone="failed" role="alert">
       <Icon name="warning" />
       <p class="grow">
-        {meaning && <strong>{meaning} </strong>}
+        {meaning && !(problem.code === "FAILED_PRECONDITION" && problem.message) && <strong>{meaning} </strong>}
         {localize(problem.message)} {!meaning && localize(problem.next)}
         {children}
       </p>

@@ -61,3 +61,22 @@ export function listAuditedFiles({ action, target }: AuditRecord): AuditedFile[]
     rest: rest.trim(),
   }));
 }
+
+/** A record about a login, a session or a token, whose target starts with a token's id. */
+export interface AuditedAccess {
+  /** The person, or the name of the token. */
+  name: string;
+  /** What a login was granted, and where the person was authenticated. */
+  login?: { role: string; groups: string[]; source: string };
+  detail: string;
+}
+
+export function findAuditedAccess({ action, who, target, detail }: AuditRecord): AuditedAccess | undefined {
+  if (!/^(login|logout|session\..*|token\..*)$/.test(action)) return undefined;
+  const [, id, name] = /^([0-9a-f]{16}\S*)(?: (.+))?$/s.exec(target) ?? [];
+  if (!id) return undefined;
+  if (name) return { name, detail };
+  if (action === "token.revoke") return { name: detail, detail: "" };
+  const [, role, groups = "", source = ""] = /^(\w+) \[(.*)\] ?(\w*)$/s.exec(detail) ?? [];
+  return role ? { name: who, login: { role, groups: splitList(groups), source }, detail: "" } : { name: who, detail };
+}

@@ -13,7 +13,15 @@ import { Time, parseLocalTime } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
 import { trimSentence } from "../policies/status";
-import { foldRollouts, listAuditedFiles, toRolloutEvent, type AuditRow, type AuditedFile } from "./audit-rows";
+import {
+  findAuditedAccess,
+  foldRollouts,
+  listAuditedFiles,
+  toRolloutEvent,
+  type AuditRow,
+  type AuditedAccess,
+  type AuditedFile,
+} from "./audit-rows";
 
 export function AuditPage({ query }: { query: URLSearchParams }) {
   const { who, target, from = "", to = "", before } = Object.fromEntries(query);
@@ -64,7 +72,10 @@ export function AuditPage({ query }: { query: URLSearchParams }) {
                   {
                     title: t.target,
                     kind: "text",
-                    cell: (row) => <Target row={row} />,
+                    cell: (row) => {
+                      const access = findAuditedAccess(row);
+                      return access ? <AccessTarget id={row.target} {...access} /> : <Target row={row} />;
+                    },
                   },
                 ]}
               />
@@ -78,6 +89,23 @@ export function AuditPage({ query }: { query: URLSearchParams }) {
         </Shown>
       </Card>
     </Page>
+  );
+}
+
+/** Shows a name in place of a token's id, which is in the tooltip. */
+function AccessTarget({ id, name, login, detail }: AuditedAccess & { id: string }) {
+  const granted = login && [
+    translate(t.loginSources, login.source),
+    translate(t.tokenRoles, login.role),
+    ...login.groups,
+  ];
+  return (
+    <>
+      <span title={id}>{name}</span>
+      <small class="block">
+        {granted?.filter(Boolean).join(" · ") ?? translate(t.tokenRoles, detail, localize(detail))}
+      </small>
+    </>
   );
 }
 

@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
-import { locate, readVersion } from "../../api/files";
-import { api, invalidInput, type Query } from "../../api/http";
+import { filePath, locate, readVersion } from "../../api/files";
+import { api, invalidInput, read, type Query } from "../../api/http";
 import { mutate, useLive } from "../../api/live";
 import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate, EnvironmentSettings } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
-import { at, go } from "../../components/here";
+import { go } from "../../components/here";
 import { openDrafts, type Draft } from "../../components/drafts";
 import { PlanFields, TimeFields, toPlan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
@@ -17,9 +17,7 @@ import { t } from "../../i18n/words";
 import { editedContent } from "./edits";
 import { PlanSummary } from "../../release/plan-summary";
 import { countApprovals, useEnvironment } from "../../api/estate";
-import { SecretNotice } from "../../release/rollback-dialog";
-import { Field } from "../../ui/fields";
-import type { FormValues } from "../../ui/form";
+import { RollbackDialog, type Move } from "../../release/rollback-dialog";
 
 interface Props {
   env: string;
@@ -70,20 +68,10 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
       effect: t.closeRequestEffect,
       run: (message) => step("close", { message }),
     });
-  const rollBack = () => {
-    const moves = change.edits.map((edit) => ({ file: locate(env, edit), from: edit.release ?? 0, to: edit.base }));
-    const submit = async (values: FormValues) =>
-      go(at.change(env, (await step("rollback", { message: values.text("reason") })).id));
+  const rollBack = async () =>
     openDialog(
-      <FormDialog large danger title={t.rollBack} action={t.rollBack} onSubmit={submit}>
-        <p>{t.rollBackChangeEffect}</p>
-        {moves.slice(0, 10).map((move) => (
-          <SecretNotice {...move} />
-        ))}
-        <Field name="reason" label={t.reason} maxLength={500} />
-      </FormDialog>,
+      <RollbackDialog change={id} moves={await Promise.all(change.edits.map((edit) => reverse(env, edit)))} />,
     );
-  };
   const cancelSchedule = () =>
     confirmAction({ action: t.cancelSchedule, effect: t.cancelScheduleEffect, run: () => step("schedule") });
   const releaseInEmergency = () =>
@@ -159,6 +147,14 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
       )}
     </>
   );
+}
+
+/** Returns the move that undoes a released edit. An edit that was merged has replaced a newer release than its base. */
+async function reverse(env: string, edit: Change["edits"][number]): Promise<Move> {
+  const [file, from] = [locate(env, edit), edit.release ?? 0];
+  if (edit.base === 0 || from <= edit.base + 1) return { file, from, to: edit.base };
+  const query = { cluster: file.cluster, to: from, context: 0, keysUpToLines: 0 };
+  return { file, from, to: (await read<{ from: number }>(`${filePath(file)}/diff`, { query })).from };
 }
 
 async function openInEditor(env: string, { id, edits }: Change): Promise<void> {

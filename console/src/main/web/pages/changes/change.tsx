@@ -1,8 +1,8 @@
-import type { GuardReadiness, VoteResponse } from "../../api/generated";
+import type { DraftDiffResponse, GuardReadiness, VoteResponse } from "../../api/generated";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../../api/estate";
 import { fileLabel, filePath, locate, readVersion } from "../../api/files";
-import { api, read, withQuery } from "../../api/http";
+import { api, call, read, withQuery } from "../../api/http";
 import { ONCE, useLive, useReading } from "../../api/live";
 import { checkAdministrator } from "../../api/rights";
 import { useSeen } from "../../api/seen";
@@ -10,6 +10,7 @@ import type { Change, ChangeDetails, InstancePage } from "../../api/types";
 import { ContentDiff } from "../../components/difference";
 import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
+import { summarizeKeys } from "../../flags/changes";
 import { PlanSummary } from "../../release/plan-summary";
 import { DeletionNotice, changesSecret } from "../../release/rollback-dialog";
 import { Button } from "../../ui/button";
@@ -178,6 +179,16 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
     { cluster: edit.cluster },
     15,
   ).value;
+  const keys = useReading(
+    edit.base > 0 && edit.text !== undefined ? `${edit.base} ${edit.text}` : undefined,
+    (signal) =>
+      call<DraftDiffResponse>("POST", `${filePath(file)}/draft/diff`, {
+        query: { cluster: edit.cluster, base: edit.base },
+        body: { text: edit.text },
+        signal,
+      }),
+    ONCE,
+  ).value?.keys;
   const [viewed, setViewed] = useSeen(`${env}/${id}/${at.file(file)}`, edit.text ?? "");
   return (
     <Card
@@ -196,7 +207,8 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
       {outdated && <Notice tone="warning">{t.outdatedChange}</Notice>}
       <UnreachableNotices of={impact} />
       {edit.delete && <DeletionNotice />}
-      {!edit.delete &&
+      {/* A file without keys, such as an encrypted certificate, has no list of keys that could say this. */}
+      {!keys?.length &&
         edit.base > 0 &&
         edit.text !== undefined &&
         base.value &&
@@ -207,7 +219,12 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
         </Notice>
       ))}
       {!viewed && (
-        <Shown of={base}>{(before) => <ContentDiff before={before} after={editedContent(edit, before)} />}</Shown>
+        <Shown of={base}>
+          {(before) => {
+            const after = editedContent(edit, before);
+            return <ContentDiff before={before} after={after} keys={summarizeKeys(edit.file, before, after, keys)} />;
+          }}
+        </Shown>
       )}
     </Card>
   );

@@ -54,10 +54,12 @@ function useSources(env: string, application: string | undefined): string[] {
 
 export function CompareButton({ env, scope }: { env: string; scope: Partial<Coordinate> }) {
   const [from] = useSources(env, scope.application);
-  return from ? <Button icon="compare" label={t.compareWith(from)} href={at.compare(env, { from, ...scope })} /> : null;
+  return from ? (
+    <Button icon="compare" label={t.promotedFrom(from)} href={at.compare(env, { from, ...scope })} />
+  ) : null;
 }
 
-/** The keys that differ between another environment and this one. The server copies the selected ones. */
+/** The keys that differ between another environment and this one. The server promotes the selected ones. */
 export function ComparePage({ env, query }: { env: string; query: URLSearchParams }) {
   const { application, cluster, file } = Object.fromEntries(query);
   const sources = useSources(env, undefined);
@@ -78,7 +80,7 @@ export function ComparePage({ env, query }: { env: string; query: URLSearchParam
   const [shown, more] = usePortion(comparison.value?.files ?? [], 20);
   if (!from)
     return (
-      <Page title={t.compare}>
+      <Page title={t.promotion}>
         <Card>
           <Empty text={t.needsSecondEnvironment} />
         </Card>
@@ -98,7 +100,7 @@ export function ComparePage({ env, query }: { env: string; query: URLSearchParam
     </>
   );
   return (
-    <Page title={t.compare} status={file && <span class="count">{file}</span>} actions={selectors}>
+    <Page title={t.promotion} status={file && <span class="count">{file}</span>} actions={selectors}>
       <Shown of={comparison}>
         {() =>
           shown.length === 0 ? (
@@ -136,7 +138,7 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
         : [...new Set([...ticked, key, ...siblings.map((other) => other.key)])],
     );
   };
-  const copy = async () => {
+  const promote = async () => {
     const body = {
       from,
       application: file.application,
@@ -148,7 +150,9 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
       undoEmergency: ["*"],
     };
     const [planned] = (await call<Promotion>("POST", api`envs/${env}/promote`, { body })).files;
-    const skipped = planned?.skipped.length ? t.notCopied(planned.skipped.map(({ key }) => key).join(", ")) : undefined;
+    const skipped = planned?.skipped.length
+      ? t.notPromoted(planned.skipped.map(({ key }) => key).join(", "))
+      : undefined;
     if (!planned?.changed) throw invalidInput(skipped ?? t.noDifferences);
     const draft = { file, base: await readVersion(file, planned.targetRelease), content: fromContentBody(planned) };
 
@@ -166,8 +170,8 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
       .join(" ");
     openDialog(<ReleaseDialog drafts={[draft]} warning={warning} note={t.promotedFrom(from)} />);
   };
-  const copyable = compared.status !== "target-only" && !compared.environmentSpecific;
-  const label = ticked.length > 0 ? t.copyKeys(ticked.length, env) : t.copyAll(env);
+  const promotable = compared.status !== "target-only" && !compared.environmentSpecific;
+  const label = ticked.length > 0 ? t.promoteKeys(ticked.length, env) : t.promoteAll(env);
   const remark = ({ status, environmentSpecific }: ComparedKey | ComparedFile) => {
     if (environmentSpecific) return t.environmentSpecific;
     if (status === "not-compared") return t.secretNotCompared;
@@ -188,12 +192,12 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
       }
       extra={<small>{remark(compared)}</small>}
       actions={
-        copyable && (
+        promotable && (
           <Button
             kind={ticked.length > 0 ? "primary" : undefined}
             label={label}
             blocked={checkPermission(file, "edit")}
-            onClick={copy}
+            onClick={promote}
           />
         )
       }
@@ -209,7 +213,7 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
                 <>
                   <Checkbox
                     checked={ticked.includes(row.key)}
-                    disabled={!copyable || row.environmentSpecific || row.status === "not-compared"}
+                    disabled={!promotable || row.environmentSpecific || row.status === "not-compared"}
                     onChange={() => toggle(row.key)}
                   >
                     <code>{row.key}</code>

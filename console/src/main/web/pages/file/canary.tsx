@@ -54,11 +54,11 @@ export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable:
   const cannotEdit = needsApproval ? checkPermission(file, "edit") : checkPermission(file, "edit", "release");
   const send = (method: string, path: string) => (message: string) =>
     mutate(method, path, { query: { cluster: file.cluster, message } });
-  const promote = ({ name, release }: CanaryRule) =>
+  const releaseToAll = ({ name, release }: CanaryRule) =>
     confirmAction({
-      action: needsApproval ? t.requestApproval : t.promote,
+      action: needsApproval ? t.requestApproval : t.releaseCanary,
       asksReason: true,
-      effect: t.promoteEffect(release),
+      effect: t.releaseCanaryEffect(release),
       run: needsApproval
         ? async (message) => requestApproval(file, stable, await readVersion(file, release), { name }, message)
         : send("POST", `${rulePath(file, name)}/promote`),
@@ -125,9 +125,9 @@ export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable:
                   onClick={() => openAsDraft(rule)}
                 />
                 <Button
-                  label={t.promote}
+                  label={t.releaseCanary}
                   blocked={needsApproval ? cannotEdit : forbidden}
-                  onClick={() => promote(rule)}
+                  onClick={() => releaseToAll(rule)}
                 />
                 <Button kind="danger" label={t.deleteRule} blocked={forbidden} onClick={() => remove(rule)} />
               </>

@@ -5,7 +5,8 @@ import { Dialog } from "../../ui/dialog";
 import { Checkbox } from "../../ui/fields";
 import { Form, FormValues } from "../../ui/form";
 import { t, translate } from "../../i18n/words";
-import { fromJsonLogic, type Flag } from "./model";
+import { fromJsonLogic, type Flag } from "../../flags/model";
+import { findOverride } from "../../flags/switch";
 
 interface FlagPreview {
   reason: string;
@@ -59,7 +60,7 @@ export function EvaluateDialog({
         <div role="status">
           {result && (
             <Stat label={t.serves} value={result.variant ? `${result.variant} = ${result.value}` : t.codeDefault}>
-              {translate(t.flagReasons, result.reason)}
+              {findOverride(flag) ? t.flagDisabled : translate(t.flagReasons, result.reason)}
             </Stat>
           )}
         </div>

@@ -8,6 +8,7 @@ import { checkPermission } from "../../api/rights";
 import type { Coordinate } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
 import { at, setQuery } from "../../components/here";
+import { Tabs } from "../../components/tabs";
 import { useCheck, useEditing } from "../../release/editing";
 import { MergeNotice } from "../../release/merge-notice";
 import { ReleaseBar } from "../../release/release-bar";
@@ -23,11 +24,21 @@ import { Shown } from "../../ui/shown";
 import { Notice, Pill } from "../../ui/status";
 import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
+import { FlagsByEnvironment } from "./environments";
 import { EvaluateDialog } from "./evaluate";
-import { fromJsonLogic, hasUnknownDefault, parseFlags, toOperands, toPercent, type Flag, type FlagEdit } from "./model";
+import {
+  FLAG_FILE,
+  editDescription,
+  hasUnknownDefault,
+  parseFlags,
+  readDescription,
+  type Flag,
+  type FlagEdit,
+} from "../../flags/model";
+import { Serving, describeServing } from "../../flags/serving";
+import { isOn, readRules, turnOff, turnOn, withRulesActive } from "../../flags/switch";
 import { TargetingDialog } from "./targeting";
 
-const FILE = "flags.json";
 const EMPTY_FILE = '{\n  "flags": {\n  }\n}\n';
 
 /** The flags of one application. Edits go into the draft of its `flags.json`, which is released like any file. */
@@ -35,15 +46,16 @@ export function FlagsPage({ env, query }: { env: string; query: URLSearchParams 
   const owners = useReading(
     env,
     async (signal) =>
-      (await listFiles(env, signal)).filter(({ file }) => file === FILE).map(({ application }) => application),
+      (await listFiles(env, signal)).filter(({ file }) => file === FLAG_FILE).map(({ application }) => application),
     ONCE,
   );
   const application = query.get("app") ?? owners.value?.[0] ?? "flags";
   const applications = [
     ...new Set([...(owners.value ?? []), ...(useEnvironment(env)?.applications ?? []), application]),
   ];
-  const file = { environment: env, application, cluster: "default", file: FILE };
+  const file = { environment: env, application, cluster: "default", file: FLAG_FILE };
   const current = useCurrentVersion(file);
+  const tab = query.get("tab") === "environments" ? "environments" : "flags";
   return (
     <Page
       title={t.featureFlags}
@@ -57,28 +69,42 @@ export function FlagsPage({ env, query }: { env: string; query: URLSearchParams 
             onChange={(app) => setQuery({ app }, "push")}
           />
           <Button icon="history" label={t.history} href={at.file(file, { tab: "releases" })} />
-          <Button icon="edit" label={FILE} href={at.file(file, { view: "text" })} />
+          <Button icon="edit" label={FLAG_FILE} href={at.file(file, { view: "text" })} />
         </>
       }
     >
-      <FreezeNotice env={env} />
+      <Tabs
+        chosen={tab}
+        tabs={[
+          { id: "flags", name: env },
+          { id: "environments", name: t.allEnvironments },
+        ]}
+      />
+      {tab === "flags" && <FreezeNotice env={env} />}
       <Shown of={owners}>
-        {() => <Shown of={current}>{(version) => <FlagList key={application} file={file} current={version} />}</Shown>}
+        {() =>
+          tab === "environments" ? (
+            <FlagsByEnvironment application={application} />
+          ) : (
+            <Shown of={current}>
+              {(version) => (
+                <FlagList key={application} file={file} current={version} initialFilter={query.get("q") ?? ""} />
+              )}
+            </Shown>
+          )
+        }
       </Shown>
     </Page>
   );
 }
 
-function FlagList({ file, current }: { file: Coordinate; current: Version }) {
+function FlagList({ file, current, initialFilter }: { file: Coordinate; current: Version; initialFilter: string }) {
   const editing = useEditing(file, current);
   const check = useCheck(editing);
-  const [filter, setFilter] = useState("");
-  const {
-    content: { text },
-    base,
-  } = editing.draft;
+  const [filter, setFilter] = useState(initialFilter);
+  const { text } = editing.draft.content;
   const flags = useMemo(() => parseFlags(text), [text]);
-  const released = useMemo(() => parseFlags(base.text), [base.text]);
+  const released = useMemo(() => parseFlags(editing.draft.base.text), [editing.draft.base.text]);
   const blocked = checkPermission(file, "edit");
   if (!flags) return <Notice tone="warning">{t.notFlagFile}</Notice>;
 
@@ -87,11 +113,25 @@ function FlagList({ file, current }: { file: Coordinate; current: Version }) {
       const request = { edits: edits.map(([path, json]) => ({ path: ["flags", ...path], json })) };
       return fromContentBody(await editJson(file, { ...content, text: content.text || EMPTY_FILE }, request));
     });
-  const toggle = (name: string, flag: Flag) =>
-    void write([[name, "state"], flag.state === "DISABLED" ? '"ENABLED"' : '"DISABLED"']).catch(showFailure);
-  const edit = async (name: string, flag: Flag) => {
-    const { member: source = "" } = await editJson(file, editing.draft.content, { read: ["flags", name, "targeting"] });
-    openDialog(<TargetingDialog name={name} flag={flag} source={source} write={write} />);
+  const readTargeting = async (name: string) =>
+    (await editJson(file, editing.draft.content, { read: ["flags", name, "targeting"] })).member ?? "";
+  const edit = async (name: string, flag: Flag) =>
+    openDialog(<TargetingDialog name={name} flag={flag} source={await readTargeting(name)} write={write} />);
+  const toggle = async (name: string, flag: Flag) => {
+    const source = flag.targeting ? await readTargeting(name) : "";
+    if (isOn(flag)) return write(...turnOff(name, flag, source));
+    const { edits, needsAudience } = turnOn(name, flag, source);
+    if (!needsAudience) return write(...edits);
+    const writeAndTurnOn = (...audience: FlagEdit[]) => write(...edits, ...audience);
+    openDialog(
+      <TargetingDialog
+        name={name}
+        flag={withRulesActive(flag)}
+        source={readRules(flag, source)}
+        write={writeAndTurnOn}
+        notice={t.chooseAudience}
+      />,
+    );
   };
   return (
     <>
@@ -109,7 +149,7 @@ function FlagList({ file, current }: { file: Coordinate; current: Version }) {
       >
         <Table
           dense
-          rows={[...flags].filter(([name]) => matchesFilter(filter, name))}
+          rows={[...flags].filter(([name, flag]) => matchesFilter(filter, name, readDescription(flag)))}
           rowKey={([name]) => name}
           empty={t.noFlags}
           columns={[
@@ -125,26 +165,34 @@ function FlagList({ file, current }: { file: Coordinate; current: Version }) {
                   {hasUnknownDefault(flag) && (
                     <Pill tone="failed" label={t.unknownDefault} hint={flag.defaultVariant ?? ""} />
                   )}
-                  <small class="block">{Object.keys(flag.variants).join(" · ")}</small>
+                  <small class="block">{readDescription(flag) || Object.keys(flag.variants).join(" · ")}</small>
                 </>
               ),
             },
             {
-              title: t.enabled,
+              title: t.flagOn,
               cell: ([name, flag]) => (
                 <button
                   type="button"
                   class="switch"
                   role="switch"
                   aria-label={name}
-                  aria-checked={flag.state !== "DISABLED"}
+                  aria-checked={isOn(flag)}
                   disabled={Boolean(blocked)}
                   title={blocked}
-                  onClick={() => toggle(name, flag)}
+                  onClick={() => void toggle(name, flag).catch(showFailure)}
                 />
               ),
             },
-            { title: t.serves, cell: ([, flag]) => <Serving flag={flag} /> },
+            {
+              title: t.serves,
+              cell: ([name, flag]) => (
+                <>
+                  <Serving flag={flag} />
+                  <ServingUntilRelease draft={flag} released={released?.get(name)} />
+                </>
+              ),
+            },
             {
               kind: "actions",
               cell: ([name, flag]) => (
@@ -155,6 +203,13 @@ function FlagList({ file, current }: { file: Coordinate; current: Version }) {
                     onClick={() =>
                       openDialog(<EvaluateDialog name={name} flag={flag} text={text} isDraft={editing.changed} />)
                     }
+                  />
+                  <Button
+                    iconOnly
+                    icon="edit"
+                    label={t.describeFlag(name)}
+                    blocked={blocked}
+                    onClick={() => openDialog(<DescriptionDialog name={name} flag={flag} write={write} />)}
                   />
                   <Button
                     iconOnly
@@ -174,52 +229,47 @@ function FlagList({ file, current }: { file: Coordinate; current: Version }) {
   );
 }
 
-function Serving({ flag }: { flag: Flag }) {
-  const fallback = t.codeDefault;
-  if (flag.state === "DISABLED") return <small>{fallback}</small>;
-  const targeting = fromJsonLogic(flag.targeting);
-  if (!targeting) return <>{t.customRule}</>;
-  const { rules, split } = targeting;
+/** Says what users get until the draft is released, if that is something else. */
+function ServingUntilRelease({ draft, released }: { draft: Flag; released: Flag | undefined }) {
+  const serving = released && describeServing(released).join("; ");
+  if (!serving || serving === describeServing(draft).join("; ")) return null;
+  return <small class="block">{t.untilRelease(serving)}</small>;
+}
+
+type WriteFlag = (edit: FlagEdit) => Promise<void>;
+
+function DescriptionDialog({ name, flag, write }: { name: string; flag: Flag; write: WriteFlag }) {
   return (
-    <>
-      {rules.map((rule) => (
-        <small class="block">
-          {rule.attribute} {t.operators[rule.operator]}{" "}
-          {toOperands(rule)
-            .map((operand) => JSON.stringify(operand))
-            .join(", ")}{" "}
-          → {rule.variant}
-        </small>
-      ))}
-      {split.map(([variant, weight]) => `${variant} ${toPercent(weight, split)}%`).join(" · ") ||
-        flag.defaultVariant ||
-        fallback}
-      {split.length > 0 && (
-        <div class="bar">
-          {split.map(([variant, weight], i) => (
-            <span
-              data-tone={flag.variants[variant] === false ? undefined : ["done", "active", "tuned"][i % 3]}
-              style={{ flexGrow: weight }}
-            />
-          ))}
-        </div>
-      )}
-    </>
+    <FormDialog
+      title={name}
+      action={t.addToDraft}
+      onSubmit={(values) => write(editDescription(name, flag, values.text("description")))}
+    >
+      <Field name="description" label={t.description} initial={readDescription(flag)} help={t.flagDescriptionHelp} />
+    </FormDialog>
   );
 }
 
-function NewFlagDialog({ flags, write }: { flags: Map<string, Flag>; write: (edit: FlagEdit) => Promise<void> }) {
+function NewFlagDialog({ flags, write }: { flags: Map<string, Flag>; write: WriteFlag }) {
   const submit = (values: FormValues) => {
     const name = values.text("name");
     if (flags.has(name)) throw invalidInput(t.alreadyExists(name));
     const names = values.list("variants");
     const variants =
       names.length > 0 ? Object.fromEntries(names.map((variant) => [variant, variant])) : { on: true, off: false };
-    return write([[name], JSON.stringify({ state: "ENABLED", variants, defaultVariant: names[0] ?? "off" }, null, 2)]);
+    const description = values.text("description");
+    const flag = {
+      state: "ENABLED",
+      variants,
+      defaultVariant: names[0] ?? "off",
+      ...(description && { metadata: { description } }),
+    };
+    return write([[name], JSON.stringify(flag, null, 2)]);
   };
   return (
     <FormDialog title={t.newFlag} action={t.addToDraft} onSubmit={submit}>
       <Field name="name" required pattern=".*\S.*" label={t.name} />
+      <Field name="description" label={t.description} placeholder={t.optional} help={t.flagDescriptionHelp} />
       <Field name="variants" label={t.variants} help={t.variantsHelp} />
     </FormDialog>
   );

@@ -14,34 +14,40 @@ import {
   type Targeting,
   type TargetingRule,
   type FlagEdit,
-} from "./model";
+} from "../../flags/model";
+import { findOverride, readRules, withRulesActive, writeRules } from "../../flags/switch";
 
 interface Props {
   name: string;
   flag: Flag;
-  /** The flag's rule as it is written in the file. */
+  /** The flag's targeting as it is written in the file. */
   source: string;
+  notice?: string;
   write: (...edits: FlagEdit[]) => Promise<void>;
 }
 
 /** Edits who gets which variant. A rule that the form cannot express is edited as JSON. */
-export function TargetingDialog({ name, flag, source, write }: Props) {
+export function TargetingDialog({ name, flag, source, notice, write }: Props) {
+  const override = findOverride(flag);
+  const rules = readRules(flag, source);
   const variants = Object.keys(flag.variants);
-  const [initial] = useState(fromJsonLogic(flag.targeting));
+  const [initial] = useState(fromJsonLogic(withRulesActive(flag).targeting));
   const [targeting, setTargeting] = useState(initial);
-  const [custom, setCustom] = useState(source);
+  const [custom, setCustom] = useState(rules);
   const initialDefault = flag.defaultVariant ?? "";
   const [defaultVariant, setDefaultVariant] = useState(initialDefault);
   const submit = () => {
     const edits: FlagEdit[] = [];
     if (defaultVariant !== initialDefault) edits.push([[name, "defaultVariant"], JSON.stringify(defaultVariant)]);
-    if (targeting && targeting !== initial) edits.push([[name, "targeting"], JSON.stringify(toJsonLogic(targeting))]);
-    if (custom !== source) edits.push([[name, "targeting"], custom.trim() || undefined]);
+    if (targeting && targeting !== initial)
+      edits.push([[name, "targeting"], writeRules(override, JSON.stringify(toJsonLogic(targeting)))]);
+    if (custom !== rules) edits.push([[name, "targeting"], writeRules(override, custom.trim())]);
     return write(...edits);
   };
   return (
     <FormDialog large title={name} action={t.addToDraft} onSubmit={submit}>
-      {flag.state === "DISABLED" && <Notice tone="warning">{t.flagDisabled}</Notice>}
+      {notice && <Notice tone="active">{notice}</Notice>}
+      {(flag.state === "DISABLED" || override) && <Notice tone="warning">{t.flagDisabled}</Notice>}
       {targeting ? (
         <>
           <RuleFields
@@ -63,7 +69,7 @@ export function TargetingDialog({ name, flag, source, write }: Props) {
             class="code"
             rows={10}
             spellcheck={false}
-            defaultValue={source}
+            defaultValue={rules}
             onInput={(event) => setCustom(event.currentTarget.value)}
           />
         </label>

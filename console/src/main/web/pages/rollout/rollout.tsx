@@ -3,7 +3,7 @@ import { describeFiles, locate, readVersion } from "../../api/files";
 import { api } from "../../api/http";
 import { mutate, useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
-import type { InstancePage, Rollout } from "../../api/types";
+import type { InstancePage, Rollout, RolloutInstance } from "../../api/types";
 import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
 import { RolloutTable, rolloutStatus } from "../../components/rollouts";
@@ -60,7 +60,7 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
       <Shown of={live}>
         {(now) => (
           <>
-            <OutcomeNotices rollout={now} />
+            <OutcomeNotices rollout={now} instances={instances} />
             <UnreachableNotices of={reach.value} />
             <Stages rollout={now} />
             <Guards rollout={now} />
@@ -147,16 +147,20 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
   );
 }
 
-function OutcomeNotices({ rollout }: { rollout: Rollout }) {
-  const { phase, reason, targets, states = {}, notInEffect, restarts } = rollout;
+function OutcomeNotices({ rollout, instances }: { rollout: Rollout; instances: RolloutInstance[] }) {
+  const { phase, notInEffect, restarts } = rollout;
   const status = rolloutStatus(rollout);
-  const failures = (states.REJECTED ?? 0) + (states.FAILED ?? 0);
+  // A rollout that tolerates a failure has no reason of its own.
+  const failed = instances.find(({ state }) => state === "REJECTED" || state === "FAILED");
+  const reason = status.tone === "done" ? "" : localize(rollout.reason);
   return (
     <>
-      {(failures > 0 || (reason && status.tone !== "done")) && (
-        <Notice tone={failures > 0 ? "failed" : status.tone}>
+      {(failed || reason) && (
+        <Notice tone={failed ? "failed" : status.tone}>
           <strong>{phase === "ABORTED" ? t.abortedSafely : status.label}</strong>
-          <span class="block">{failures > 0 ? t.failedInstances(failures, targets) : localize(reason)}</span>
+          <span class="block">
+            {reason || t.objection(failed!.id, failed!.state === "REJECTED", localize(failed!.reason))}
+          </span>
         </Notice>
       )}
       {restarts?.onlyInstances.map((name) => (

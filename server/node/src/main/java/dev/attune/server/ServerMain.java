@@ -19,6 +19,7 @@ import dev.attune.tuning.signal.Steps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.BindException;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,6 +114,7 @@ public final class ServerMain implements Callable<Integer> {
             Optional<ProviderOptions> provider = logins.provider();
             Optional<LdapOptions> directory = ldap.directory();
             Optional<KubernetesApi> kubernetesApi = kubernetes.api();
+            Optional<URI> manual = settings.manualUrl();
             int tokenRate = settings.tokenRateLimit();
             Map<String, PrometheusServer> queried = prometheus.servers();
             Steps metricStep = settings.metricStep();
@@ -134,6 +136,7 @@ public final class ServerMain implements Callable<Integer> {
             provider.ifPresent(node::allowLogins);
             directory.ifPresent(node::useDirectory);
             kubernetesApi.ifPresent(node::useKubernetes);
+            manual.ifPresent(node::linkManual);
             node.limitTokenRate(tokenRate);
             if (settings.balancesClients()) node.core().loads().enable();
         } catch (AttuneException | IllegalArgumentException | IOException e) {

@@ -23,6 +23,7 @@ import dev.attune.tuning.signal.Steps;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +129,12 @@ final class ServerSettings {
             paramLabel = "N",
             description = "Refuse a token's requests beyond N per second on this node. Default: 0, no limit")
     private int tokenRateLimit;
+
+    @Option(
+            names = "--manual-url",
+            paramLabel = "URL",
+            description = "The address of the manual's site, to which the console links. Default: no links")
+    private @Nullable URI manualUrl;
 
     @Option(names = "--tls-certificate", paramLabel = "PEM", description = "The certificate chain shown to clients.")
     private @Nullable Path tlsCertificate;
@@ -512,6 +519,12 @@ final class ServerSettings {
 
     private static AttuneException refused(String message) {
         return new AttuneException(ErrorCode.INVALID_ARGUMENT, message);
+    }
+
+    Optional<URI> manualUrl() {
+        if (manualUrl != null && !manualUrl.toString().matches("(?i)https?://[^/?#@]+(/[^?#]*)?"))
+            throw refused("--manual-url: malformed (expected: as in https://docs.example.org/attune)");
+        return Optional.ofNullable(manualUrl);
     }
 
     int tokenRateLimit() {

@@ -52,6 +52,15 @@ final class ServerSettingsTest {
     }
 
     @Test
+    void manualUrl_isAbsentByDefault_andMustBeAWebAddress() {
+        assertThat(CommandLine.populateCommand(new ServerSettings()).manualUrl())
+                .isEmpty();
+        for (String url : List.of("docs.example.org", "javascript:alert(1)", "https://example.org/?page=1"))
+            assertThatThrownBy(CommandLine.populateCommand(new ServerSettings(), "--manual-url=" + url)::manualUrl)
+                    .hasMessageStartingWith("--manual-url: malformed");
+    }
+
+    @Test
     void publicAddressWithoutTls_needsPlainHttp(@TempDir Path directory) throws IOException {
         String[] open = {"--data-dir=" + directory, "--listen=0.0.0.0:7420"};
         assertThatThrownBy(CommandLine.populateCommand(new ServerSettings(), open)::nodeOptions)

@@ -23,6 +23,7 @@ import dev.attune.model.session.ServerFrame;
 import dev.attune.server.api.HistoryRoutes;
 import dev.attune.server.api.KvRoutes;
 import dev.attune.server.api.LeaseRoutes;
+import dev.attune.server.api.ManualRoutes;
 import dev.attune.server.api.WatchRoutes;
 import dev.attune.server.backup.BackupOptions;
 import dev.attune.server.backup.BackupSchedule;
@@ -76,6 +77,7 @@ import dev.attune.tuning.signal.Steps;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -119,6 +121,7 @@ public final class AttuneNode implements AutoCloseable {
     private final Histogram syncs = new Histogram();
     private final NettyPeerTransport transport;
     private final NodeCore core;
+    private final ManualRoutes manual = new ManualRoutes();
     private final AccessWiring access;
     private final InstanceWiring instanceWiring;
     private final RestoredClusterClients restoredClients;
@@ -356,6 +359,7 @@ public final class AttuneNode implements AutoCloseable {
                 core,
                 sessions,
                 new SessionRoutes.Gate(access.limiter()::admit, restoredClients, core::findClientRefusal));
+        manual.mount(table);
         ServiceLoader.load(Routes.class, Routes.class.getClassLoader()).forEach(each -> each.mount(table));
         SettingsService settings = new SettingsService(new KeyspaceClient(core.keyspace()), audit);
         Services.LocalNode host = new Services.LocalNode(
@@ -474,6 +478,11 @@ public final class AttuneNode implements AutoCloseable {
     /** Sets the servers that run the PromQL of guards and policies, by environment. */
     public void usePrometheus(Map<String, PrometheusServer> servers) {
         prometheus.configure(servers);
+    }
+
+    /** Lets the console link to the manual at this address. */
+    public void linkManual(URI site) {
+        manual.setSite(site);
     }
 
     /** Limits the requests per second of each token on this node; 0 for no limit. */

@@ -151,6 +151,7 @@ final class AuditedRoutesTest {
             "noteDeployment",
             "receiveAlerts",
             "listDraftKeys",
+            "compareDraft",
             "editDraft",
             "editJsonDraft",
             "editPolicyDraft",

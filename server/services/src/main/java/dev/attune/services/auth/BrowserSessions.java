@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Browser sessions. A session is derived from a token: it has the token's permissions while the token is valid, for at
@@ -94,10 +95,15 @@ public final class BrowserSessions {
         return isSession(caller) ? tokenOf(caller.tokenId()) : caller.tokenId();
     }
 
-    /** Opens a session for a caller that authenticated with a token. */
+    /** Opens a session for a caller that authenticated with a token. A login has its audit record already, and gets no second one. */
     public Opened open(Principal caller) {
         requireToken(caller);
-        return add(Kind.SESSION, caller, List.of(), List.of(), "session.open");
+        return add(Kind.SESSION, caller, List.of(), List.of(), isLogin(caller) ? null : "session.open");
+    }
+
+    private boolean isLogin(Principal caller) {
+        return reads.range(KeyRange.prefix(TokenRecord.keyOfHash(caller.tokenId())), ReadLevel.LINEARIZABLE).stream()
+                .anyMatch(each -> TokenRecord.of(each.key(), each.value()).isOfLogin());
     }
 
     /** Creates a login link for a caller that authenticated with a token. */
@@ -175,7 +181,8 @@ public final class BrowserSessions {
                 : CompletableFuture.failedFuture(failure);
     }
 
-    private Opened add(Kind kind, Principal holder, List<Compare> when, List<Operation> also, String action) {
+    /** @param action the action of the audit record; null for no record */
+    private Opened add(Kind kind, Principal holder, List<Compare> when, List<Operation> also, @Nullable String action) {
         long now = clock.millis();
         long latest = now + kind.validMax.toMillis();
         long ends = holder.expiresMillis() == 0 ? latest : Math.min(latest, holder.expiresMillis());
@@ -188,7 +195,7 @@ public final class BrowserSessions {
         List<Operation> writes = new ArrayList<>(also);
         surplus(known).forEach(each -> writes.add(Operation.Delete.of(each.key())));
         writes.add(Operation.Put.of(key, Records.write(new Stored(ends))));
-        writes.add(audit.record(holder.name(), action, idOfKey(key), ""));
+        if (action != null) writes.add(audit.record(holder.name(), action, idOfKey(key), ""));
         KeyspaceClient.Done done = reads.run(new Operation.Txn(when, writes, List.of()));
         if (!done.succeeded()) throw usedUp();
         return new Opened(secret, ends);

@@ -13,6 +13,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
+import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.services.files.CatalogReader;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.PendingFiles;
@@ -87,8 +88,9 @@ public final class ContentChecker {
             if (Lookup.order(each.spec().cluster(), each.spec().dataCentre()).contains(file.cluster()))
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
-                        "Nothing was published: " + file.application() + "/"
-                                + each.spec().id() + " REJECTED: " + state.reason()
+                        "Nothing was published: "
+                                + RolloutReasons.describeObjection(
+                                        file.application() + "/" + each.spec().id(), true, state.reason())
                                 + ". To publish it anyway, use --force.");
         }
     }

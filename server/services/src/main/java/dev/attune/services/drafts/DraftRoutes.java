@@ -2,6 +2,7 @@ package dev.attune.services.drafts;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.drafts.DraftDiffResponse;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.drafts.DraftResponse;
 import dev.attune.api.drafts.JsonDraftRequest;
@@ -29,6 +30,14 @@ public final class DraftRoutes implements Routes {
                 .summary("Lists the keys of a content with their values, types, comments and positions."));
         table.add(createRoute("edit", "editDraft", true)
                 .summary("Sets or removes keys in a content and returns the result. Releases nothing."));
+        table.add(Route.post(FileRequests.FILE + "/draft/diff", Permission.READ, "compareDraft", this::compare)
+                .query("cluster", "cluster of the file; default when absent")
+                .query("base", "number of the release to compare with")
+                .body(Route.BODY_BYTES_CAP)
+                .needs(Verb.READ)
+                .accepts(DraftRequest.class)
+                .returns(200, DraftDiffResponse.class)
+                .summary("Lists the keys in which a content differs from a release."));
         table.add(Route.post(FileRequests.FILE + "/draft/json", Permission.READ, "editJsonDraft", this::editJson)
                 .query("cluster", "cluster of the file; default when absent")
                 .body(Route.BODY_BYTES_CAP)
@@ -43,6 +52,15 @@ public final class DraftRoutes implements Routes {
                 .accepts(PolicyDraftRequest.class)
                 .returns(200, PolicyDraftResponse.class)
                 .summary("Sets the mode of one policy in the content of a policy file. Releases nothing."));
+    }
+
+    private Reply compare(Request request) {
+        request.declareReadOnly();
+        long base = request.queryLong("base", 0);
+        if (base < 1) throw FileRequests.invalid("base: missing (expected: the number of a release)");
+        DraftDiffResponse result = drafts.compare(
+                request.principal(), FileRequests.coordinate(request), base, request.json(DraftRequest.class));
+        return Reply.json(200, result);
     }
 
     private Reply editPolicy(Request request) {

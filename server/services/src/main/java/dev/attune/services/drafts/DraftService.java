@@ -3,12 +3,14 @@ package dev.attune.services.drafts;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
+import dev.attune.api.drafts.DraftDiffResponse;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.drafts.DraftResponse;
 import dev.attune.api.drafts.JsonDraftRequest;
 import dev.attune.api.drafts.JsonDraftResponse;
 import dev.attune.api.drafts.PolicyDraftRequest;
 import dev.attune.api.drafts.PolicyDraftResponse;
+import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.edit.JsonMembers;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
@@ -16,6 +18,7 @@ import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.edit.LiteralType;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.FilePlanner;
@@ -25,9 +28,13 @@ import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
+import dev.attune.services.files.FileView;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.secrets.Secrets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Applies edits to a caller's content and lists its keys. It never decrypts a secret. Thread-safe; blocks. */
@@ -80,6 +87,23 @@ public final class DraftService {
                         TextFile.shown(document.bytes()),
                         FileJson.encodeUnlessUtf8(document.bytes()),
                         keys);
+    }
+
+    /** Returns the keys in which a content differs from a release. Unlike a check, this needs no permission to edit. */
+    DraftDiffResponse compare(Principal caller, Coordinate file, long base, DraftRequest request) {
+        caller.require(file, Verb.READ);
+        Bytes content = readContent(caller, file, FileRequests.decodeContent(request.text(), request.base64()));
+        LIMITS.requireSize(content);
+        FileView before = files.read(caller, file, base, ReadLevel.LINEARIZABLE);
+        Format format = files.nextFormat(caller, file);
+        List<KeyDiff.Entry> keys = new ArrayList<>(KeyDiff.between(
+                before.keys(file.file()).orElse(Map.of()),
+                Documents.findKeys(file.file(), format, content, NodeLimits.parsing())
+                        .orElse(Map.of())));
+        keys.addAll(
+                KeyDiff.betweenProfiles(file.file(), format, before.release().text(), content, NodeLimits.parsing()));
+        return new DraftDiffResponse(FileJson.changedKeys(
+                keys.stream().map(each -> each.mapValues(Secrets::mask)).toList()));
     }
 
     /** Replaces or removes whole members of JSON content. */

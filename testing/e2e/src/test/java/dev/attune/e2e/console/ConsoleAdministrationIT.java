@@ -24,7 +24,9 @@ class ConsoleAdministrationIT extends ConsoleFixture {
 
     /** The first visit is the setup, because it needs an empty server. */
     @BeforeAll
-    void firstVisit_leadsToAFileAnInstanceAndAChange() {
+    void firstVisit_leadsToAFileAnInstanceAndAChange() throws Exception {
+        // A TestServer starts at an old level, at which every rollback passes approvals.
+        api("PUT", "cluster/level", "{\"level\": 3}");
         logIn(server.token());
         browser.open("");
         browser.click("Create file");
@@ -211,6 +213,55 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.sees("spring sale Pending approval");
         browser.click("#" + id);
         browser.sees("ago Rejected this request.");
+    }
+
+    @Test
+    void rollbackOfAColleaguesRollback_isRequested_andTheReviewerSeesItsKeys() throws Exception {
+        String file = "envs/guarded/apps/shop/files/a.properties";
+        server.put("guarded", "shop", "a.properties", "size=1\npassword={secret}one\n");
+        server.put("guarded", "shop", "a.properties", "size=2\npassword={secret}two\n");
+        api("PUT", "envs/guarded/settings", "{\"approvals\": 1}");
+        api(createPublisher("colleague"), "POST", file + "/rollback?to=1", "");
+        browser.open(file + "?tab=releases");
+        browser.click("Roll back");
+        browser.sees("somebody else's rollback or emergency release, so it needs approval");
+        browser.confirm("Request approval");
+
+        browser.sees("Pending approval");
+        browser.sees("size 1 2 password •••••• •••••• Secret changed");
+    }
+
+    @Test
+    void rollbackOfAColleaguesEmergencyRelease_canBeAnEmergencyRelease() throws Exception {
+        for (String file : List.of("a.yaml", "b.yaml")) server.put("urgent", "shop", file, "v: 1\n");
+        api("PUT", "envs/urgent/settings", "{\"approvals\": 1}");
+        String colleague = createEmergencyToken("first responder");
+        String request =
+                """
+                {"message": "fix", "edits": [{"application": "shop", "file": "a.yaml", "base": 1, "text": "v: 2"},
+                                             {"application": "shop", "file": "b.yaml", "base": 1, "text": "v: 2"}]}""";
+        String change = "envs/urgent/changes/"
+                + api(colleague, "POST", "envs/urgent/changes", request)
+                        .path("id")
+                        .asText();
+        api(colleague, "POST", change + "/release?emergency=true&message=outage", "");
+        logIn(createEmergencyToken("second responder"));
+        browser.turnTo(change);
+        browser.click("Roll back");
+        browser.sees("so it needs approval");
+        browser.click("Emergency release");
+        browser.fill("Release note", "The fix made it worse");
+        browser.confirm("Emergency release");
+
+        for (String file : List.of("a.yaml", "b.yaml")) awaitContent("envs/urgent/apps/shop/files/" + file, "v: 1\n");
+    }
+
+    private String createEmergencyToken(String name) throws Exception {
+        String token =
+                """
+                {"name": "%s", "role": "scoped", "grants": [{"environment": "urgent", "application": "*", "file": "*",
+                 "verbs": ["read", "edit", "release", "rollback", "emergency"]}]}""";
+        return api("POST", "tokens", token.formatted(name)).path("token").asText();
     }
 
     @Test

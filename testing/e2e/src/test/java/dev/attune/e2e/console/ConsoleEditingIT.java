@@ -185,7 +185,7 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
-    void canaryRule_reachesItsAudience_andIsPromoted() throws Exception {
+    void canaryRule_reachesItsAudience_andIsReleasedToAll() throws Exception {
         String path = openNewFile("canary", "a=1\n");
         setValue("a", "2");
         browser.click("Canary rules");
@@ -208,8 +208,8 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("Open as draft");
         browser.sees("1 2 Not released");
         browser.click("Canary rules");
-        browser.click("Promote");
-        browser.confirm("Promote");
+        browser.click("Release to all");
+        browser.confirm("Release to all");
         awaitContent(path, "a=2\n");
     }
 
@@ -391,23 +391,44 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
-    void flag_isSwitchedOnForTenPercent_andEvaluatedForAUser() {
+    void flag_isSwitchedOnAndOff_keepsItsRules_andIsEvaluatedForAUser() {
+        String path = "envs/prod/apps/web/files/flags.json";
         String flags =
-                "{\"flags\": {\r\n  \"new.ui\": {\"state\": \"%s\", \"variants\": {\"on\": true, \"off\": false}, \"defaultVariant\": \"off\"%s}\r\n}}";
-        server.put("prod", "web", "flags.json", flags.formatted("DISABLED", ""));
+                "{\"flags\": {\r\n  \"new.ui\": {\"state\": \"%s\", \"variants\": {\"on\": true, \"off\": false}, \"defaultVariant\": \"%s\"%s}\r\n}}";
+        String split = "{\"fractional\":[[\"on\",10],[\"off\",90]]}";
+        server.put("prod", "web", "flags.json", flags.formatted("DISABLED", "off", ""));
+        server.put("staging", "web", "flags.json", flags.formatted("ENABLED", "on", ""));
         browser.open("envs/prod/flags");
         browser.click("new.ui");
-        browser.sees("Not released");
+        browser.sees("on Until you release: The default in the application's code");
         browser.click("Targeting");
         browser.click("Percentage");
         browser.fill("Weight of on", "10");
         browser.confirm("Add to draft");
         browser.release();
-        awaitContent(
-                "envs/prod/apps/web/files/flags.json",
-                flags.formatted("ENABLED", ", \"targeting\": {\"fractional\":[[\"on\",10],[\"off\",90]]}"));
+        awaitContent(path, flags.formatted("ENABLED", "on", ", \"targeting\": " + split));
 
         browser.click("Feature flags");
+        browser.click("All environments");
+        browser.sees("Flag staging prod new.ui On on On on 10% · off 90%");
+        browser.click("Feature flags");
+        browser.click("new.ui");
+        browser.sees("off The rules apply again");
+        browser.clickInRow("new.ui", "Evaluate");
+        browser.click("Evaluate");
+        browser.sees("off = false");
+        browser.click("Close");
+        browser.release();
+        awaitContent(
+                path, flags.formatted("ENABLED", "on", ", \"targeting\": {\"if\": [true, \"off\", " + split + "]}"));
+
+        browser.click("Feature flags");
+        browser.click("new.ui");
+        browser.sees("on 10% · off 90% Until you release: off");
+        browser.click("Edit the description");
+        browser.fill("Description", "The <new> checkout");
+        browser.confirm("Add to draft");
+        browser.sees("The <new> checkout");
         browser.click("New flag");
         browser.fill("Name", "beta");
         browser.confirm("Add to draft");

@@ -176,7 +176,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.click(rollout);
 
         browser.sees("orders-1 pool.size: 31 (expected: <= 30)");
-        browser.sees("Aborted, no instance affected");
+        browser.sees("Aborted, no instance affected orders/orders-1 rejected the release: pool.size: 31");
         assertThat(browser.clicks()).isLessThanOrEqualTo(1);
 
         browser.click("Edit and try again");
@@ -325,13 +325,13 @@ class ConsoleIT extends ConsoleFixture {
                 "application.yaml",
                 TEXT.replace("12 ", "40 ").replace("3s", "9s") + "new.key: 1\nhosts: [a, 'b #1']\n");
         browser.open("envs/prod/apps/orders/files/application.yaml");
-        browser.click("Compare with");
+        browser.click("Promote from");
         browser.click("http.timeout");
         browser.click("new.key");
         browser.click("hosts[0]");
-        browser.sees("Copy 4 keys to prod");
+        browser.sees("Promote 4 keys to prod");
         browser.click("hosts[1]");
-        browser.click("Copy 3 keys to prod");
+        browser.click("Promote 3 keys to prod");
         browser.confirm("Release to prod");
 
         browser.sees("Released.");

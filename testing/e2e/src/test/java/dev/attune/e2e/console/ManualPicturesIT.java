@@ -34,6 +34,7 @@ class ManualPicturesIT {
             "start",
             "envs/prod",
             "envs/prod/flags",
+            "envs/prod/flags?tab=environments",
             "compare?left=staging/orders&right=prod/orders",
             "envs/prod/changes",
             "envs/prod/rollouts",
@@ -129,6 +130,9 @@ class ManualPicturesIT {
         browser.sees("Goal: below 50 ms");
         browser.holds("document.querySelectorAll('.chart canvas').length === 2");
         take(browser, "tuning");
+        browser.turnTo("envs/prod/flags");
+        browser.sees("Checkout on one page");
+        take(browser, "flags");
         browser.turnTo("");
         browser.sees("team-shop");
         take(browser, "overview");

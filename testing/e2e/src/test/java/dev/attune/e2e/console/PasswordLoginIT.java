@@ -57,6 +57,7 @@ final class PasswordLoginIT {
                 "--ldap-bind-dn=cn=attune,dc=example,dc=org",
                 "--ldap-bind-password-file=" + password,
                 "--ldap-roles=sre=admin",
+                "--manual-url=https://docs.example.org/attune",
                 "--ldap-groups=Team Orders=orders");
         cluster.start();
         administrator = new InProcessCli(directory, node.address(), cluster.token());
@@ -154,6 +155,15 @@ final class PasswordLoginIT {
             browser.confirm("Save");
             browser.holds("document.querySelector('td .count')?.textContent === 'orders'");
             browser.picture(Path.of("target", "users.png"));
+            assertThat(browser.find("Manual").getAttribute("href"))
+                    .isEqualTo("https://docs.example.org/attune/operate/access/");
+
+            browser.click("Audit log");
+            browser.sees("ann Sign in ann LDAP sign-in · Administrator");
+            assertThat(browser.text()).doesNotContainPattern("[0-9a-f]{16}");
+            assertThat(administrator.ok("", "audit", "list", "--who", "ann"))
+                    .contains("login")
+                    .doesNotContain("session.open");
 
             browser.forget();
             browser.open("");

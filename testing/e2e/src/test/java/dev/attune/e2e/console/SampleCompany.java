@@ -52,8 +52,10 @@ final class SampleCompany implements AutoCloseable {
             """
             {"flags": {
               "new-checkout": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "off", "targeting":
-                {"if": [{"ends_with": [{"var": "email"}, "@example.org"]}, "on", {"fractional": [["on", 10], ["off", 90]]}]}},
-              "recommendations": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "on"},
+                {"if": [{"ends_with": [{"var": "email"}, "@example.org"]}, "on", {"fractional": [["on", 10], ["off", 90]]}]},
+                "metadata": {"description": "Checkout on one page"}},
+              "recommendations": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "on",
+                "metadata": {"description": "Related products below the cart"}},
               "banner": {"state": "DISABLED", "variants": {"sale": "Sale", "none": ""}, "defaultVariant": "none"}}}
             """;
 
@@ -92,6 +94,7 @@ final class SampleCompany implements AutoCloseable {
         for (var team : TEAMS.entrySet())
             for (String application : team.getValue()) createApplication(team.getKey(), application, count++);
         send("team-shop", "PUT", "prod/apps/catalog/files/flags.json", FLAGS);
+        send("team-shop", "PUT", "staging/apps/catalog/files/flags.json", FLAGS.replace("DISABLED", "ENABLED"));
         send("team-orders", "PUT", ORDERS + "?cluster=eu-west", CONTENT.replace("3s", "4s"));
         Map.of("orders", 20, "payments", 4, "search", 3, "catalog", 3, "ledger", 2)
                 .forEach((application, instances) -> {

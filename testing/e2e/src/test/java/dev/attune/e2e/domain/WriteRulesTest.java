@@ -225,7 +225,7 @@ final class WriteRulesTest extends SharedNodeFixture {
             ok("canary set " + file + " all -f source/app.properties");
             await().until(() -> ok("instances " + environment + "/orders").contains("rejected"));
 
-            assertThat(exits(1, "canary release " + file + " all")).contains("orders/i1 REJECTED");
+            assertThat(exits(1, "canary release " + file + " all")).contains("orders/i1 rejected the release");
         }
     }
 

@@ -78,6 +78,16 @@ final class ManualNamesTest {
     }
 
     @Test
+    void everyPageThatTheConsoleLinks_exists() throws Exception {
+        String source = Files.readString(Page.root().resolve("console/src/main/web/frame/manual.tsx"));
+
+        assertThat(all(Pattern.compile("\"([\\w/-]+\\.md)\""), source))
+                .isNotEmpty()
+                .allSatisfy(page ->
+                        assertThat(Page.root().resolve("docs").resolve(page)).isRegularFile());
+    }
+
+    @Test
     void index_linksEveryPage() throws Exception {
         List<String> linked = all(LINK, text(Page.named("docs/README.md")));
 

@@ -1,4 +1,6 @@
-import { splitList } from "../../ui/form";
+import { splitList } from "../ui/form";
+
+export const FLAG_FILE = "flags.json";
 
 /** A flag in flagd's format. */
 export interface Flag {
@@ -6,6 +8,7 @@ export interface Flag {
   variants: Record<string, unknown>;
   defaultVariant?: string | null;
   targeting?: unknown;
+  metadata?: unknown;
 }
 
 type OperandType = "string" | "number" | "boolean";
@@ -28,8 +31,8 @@ export interface Targeting {
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
-const toArray = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
-const toObject = (value: unknown) => (isObject(value) ? value : {});
+export const toArray = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+export const toObject = (value: unknown) => (isObject(value) ? value : {});
 const toText = (value: unknown) => (typeof value === "string" ? value : "");
 
 /** Returns the flags by name, or `undefined` if the text is not a flag file. */
@@ -119,3 +122,14 @@ export function hasUnknownDefault({ defaultVariant: name, variants }: Flag): boo
 
 /** A path below `flags`, and the JSON text to write there. Without a text, the member is removed. */
 export type FlagEdit = [path: string[], json: string | undefined];
+
+export function readDescription(flag: Flag): string {
+  return toText(toObject(flag.metadata).description);
+}
+
+/** Returns the edit that sets a description, or removes it if it is empty. Other metadata stays. */
+export function editDescription(name: string, { metadata }: Flag, description: string): FlagEdit {
+  if (Object.keys(toObject(metadata)).some((key) => key !== "description"))
+    return [[name, "metadata", "description"], description ? JSON.stringify(description) : undefined];
+  return [[name, "metadata"], description ? `{"description": ${JSON.stringify(description)}}` : undefined];
+}

@@ -64,27 +64,16 @@ public record TagAttributes(String prefix) {
     /** Writes the settings of a file if {@code change} modifies their tags. Retries after a concurrent write. */
     public static long update(
             SettingsService settings, Principal caller, Coordinate file, UnaryOperator<FileSettings> change) {
-        return update(settings, caller, file, change, 1);
-    }
-
-    private static long update(
-            SettingsService settings,
-            Principal caller,
-            Coordinate file,
-            UnaryOperator<FileSettings> change,
-            int attempt) {
-        try {
-            Map<String, FileSettings> all = settings.filesStartingWith(caller, file, ReadLevel.LINEARIZABLE);
-            FileSettings stored = all.getOrDefault(file.file(), FileSettings.NONE);
-            FileSettings wanted = change.apply(stored);
-            return Set.copyOf(wanted.tags()).equals(Set.copyOf(stored.tags()))
-                    ? 0L
-                    : settings.put(caller, file.environment(), file.application(), file.file(), wanted);
-        } catch (RuntimeException failure) {
-            if (attempt < ATTEMPTS_MAX
-                    && failure instanceof AttuneException known
-                    && known.code() == ErrorCode.CONFLICT) return update(settings, caller, file, change, attempt + 1);
-            throw failure;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                Map<String, FileSettings> all = settings.filesStartingWith(caller, file, ReadLevel.LINEARIZABLE);
+                FileSettings stored = all.getOrDefault(file.file(), FileSettings.NONE);
+                FileSettings wanted = change.apply(stored);
+                if (Set.copyOf(wanted.tags()).equals(Set.copyOf(stored.tags()))) return 0;
+                return settings.put(caller, file.environment(), file.application(), file.file(), wanted);
+            } catch (AttuneException e) {
+                if (e.code() != ErrorCode.CONFLICT || attempt == ATTEMPTS_MAX) throw e;
+            }
         }
     }
 }

@@ -15,6 +15,8 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,15 +28,16 @@ import java.util.function.BiFunction;
  * rewrites the user's record, so such a change cannot miss a concurrent login. Thread-safe; blocks.
  */
 public final class UserService {
-    private static final int ATTEMPTS_MAX = 10;
 
     private final KeyspaceClient reads;
+    private final Transactions transactions;
     private final LoginService logins;
     private final PasswordHasher hasher;
     private final Audit audit;
 
     public UserService(KeyspaceClient reads, LoginService logins, PasswordHasher hasher, Audit audit) {
         this.reads = reads;
+        this.transactions = new Transactions(reads);
         this.logins = logins;
         this.hasher = hasher;
         this.audit = audit;
@@ -169,34 +172,36 @@ public final class UserService {
                 find(name).map(stored -> UserRecord.decode(stored.value()).password());
         if (hash.isEmpty()) hasher.simulateCheck(password);
         if (hash.isEmpty() || !hasher.matches(password, hash.get())) return Optional.empty();
-        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        return transactions.run(view -> {
             KeyValue stored = require(name);
             UserRecord user = UserRecord.decode(stored.value());
             requireUnchanged(user, hash.get());
             LoginService.Planned login = logins.plan(user.name(), user.role(), user.scope(), LoginSource.LOCAL);
             List<Operation> writes = new ArrayList<>(login.writes());
             writes.add(user.withLastLogin(audit.millis()).toPut());
-            List<Compare> unchanged = List.of(Compare.modRevisionIs(stored.key(), stored.modRevision()));
-            if (reads.runWithoutListLimit(new Operation.Txn(unchanged, writes, List.of()))
-                    .succeeded()) return Optional.of(login.token());
-        }
-        throw modifiedConcurrently();
+            commit(view, List.of(Compare.modRevisionIs(stored.key(), stored.modRevision())), writes);
+            return Optional.of(login.token());
+        });
     }
 
     /** Commits the writes that {@code plan} returns for a user and the user's active logins. */
     private void change(String name, BiFunction<UserRecord, List<TokenRecord>, List<Operation>> plan) {
-        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        transactions.run(view -> {
             KeyValue stored = require(name);
             UserRecord user = UserRecord.decode(stored.value());
             List<TokenRecord> active = logins.listActive(user.name(), LoginSource.LOCAL);
             List<Compare> unchanged = new ArrayList<>();
             unchanged.add(Compare.modRevisionIs(stored.key(), stored.modRevision()));
             active.forEach(login -> unchanged.add(Compare.exists(login.key())));
-            // A full list must not keep an administrator from taking a permission away.
-            if (reads.runWithoutListLimit(new Operation.Txn(unchanged, plan.apply(user, active), List.of()))
-                    .succeeded()) return;
-        }
-        throw modifiedConcurrently();
+            return commit(view, unchanged, plan.apply(user, active));
+        });
+    }
+
+    /** Skips the list limit, because a full list must not keep an administrator from logging in or taking a permission away. */
+    private long commit(StoreView view, List<Compare> conditions, List<Operation> writes) {
+        KeyspaceClient.Done done = reads.runWithoutListLimit(new Operation.Txn(conditions, writes, List.of()));
+        if (!done.succeeded()) throw view.outdated();
+        return done.revision();
     }
 
     private PasswordHasher.Hash hashNew(String name, String password) {
@@ -237,10 +242,7 @@ public final class UserService {
     }
 
     private static void requireUnchanged(UserRecord user, PasswordHasher.Hash checked) {
-        if (!user.password().equals(checked)) throw modifiedConcurrently();
-    }
-
-    private static AttuneException modifiedConcurrently() {
-        return new AttuneException(ErrorCode.CONFLICT, "The user was modified concurrently.");
+        if (!user.password().equals(checked))
+            throw new AttuneException(ErrorCode.CONFLICT, "The user was modified concurrently.");
     }
 }

@@ -69,7 +69,11 @@ public final class TuningWiring {
                 cachedPolicies,
                 meters,
                 given.clock());
-        PolicyQueryService views = new PolicyQueryService(reads, services.instances(), cachedPolicies);
+        PolicyQueryService views = new PolicyQueryService(
+                reads,
+                services.instances(),
+                cachedPolicies,
+                given.files().pipeline().rolloutIndex());
         DecisionService decisions = new DecisionService(services, views);
         OverrideService holds =
                 new OverrideService(services, views, given.files().publisher());

@@ -111,7 +111,8 @@ final class ServiceWiring {
 
         SettingsService settings = new SettingsService(reads, audit);
         new SettingsRoutes(settings).mount(table);
-        ReleaseRetention retention = new ReleaseRetention(reads, audit, clock);
+        ReleaseRetention retention = new ReleaseRetention(
+                reads, audit, clock, fileServices.pipeline().rolloutIndex());
         new BulkFileRoutes(new BulkFileService(files, settings, secrets, retention, new SecretReadLog(reads, audit)))
                 .mount(table);
         leader.every(3600, "release-retention", retention::run);

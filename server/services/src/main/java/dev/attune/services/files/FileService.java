@@ -56,14 +56,16 @@ public final class FileService {
     private final KeyspaceClient reads;
     private final ApplicationListings listings;
     private final ApplicationSummaryCache summaries;
-    private final RolloutIndexCache rollouts = new RolloutIndexCache();
+    private final RolloutIndexCache rollouts;
     private final CatalogReader catalog;
     private final DeclaredValues declared;
     private final Secrets secrets;
     private final SecretReadLog secretReads;
 
-    public FileService(KeyspaceClient reads, Secrets secrets, DeclaredValues declared, Audit audit) {
+    public FileService(
+            KeyspaceClient reads, Secrets secrets, DeclaredValues declared, Audit audit, RolloutIndexCache rollouts) {
         this.reads = reads;
+        this.rollouts = rollouts;
         this.listings = new ApplicationListings(reads);
         this.catalog = new CatalogReader(reads);
         this.summaries = new ApplicationSummaryCache(

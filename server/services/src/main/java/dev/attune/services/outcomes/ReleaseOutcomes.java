@@ -66,7 +66,7 @@ public final class ReleaseOutcomes {
                     each -> add(StoredRelease.decode(each)));
         List<KeyValue> promotions = reads.range(Promotion.all(file), level);
         promotions.forEach(this::addPromotion);
-        Map<Long, Delivery> found = index.find(reads, file, level);
+        Map<Long, Delivery> found = index.find(file, level);
         found.forEach(this::addRollout);
         Map<Long, ReleaseOutcome> outcomes = new HashMap<>();
         for (Entry each : wanted) outcomes.put(each.number, decide(each));

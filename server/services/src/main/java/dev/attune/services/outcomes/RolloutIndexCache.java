@@ -35,7 +35,13 @@ public final class RolloutIndexCache {
     // This much of a stored record is its key, author, times and strategy, which hardly grow when they are decoded.
     private static final int HEADER_BYTES = 256;
 
+    private final KeyspaceClient reads;
     private final Cache<String, Index> indexes = Caches.createSoft(ENVIRONMENTS_MAX);
+
+    /** Creates the cache that all services on one keyspace share. */
+    public RolloutIndexCache(KeyspaceClient reads) {
+        this.reads = reads;
+    }
 
     /** @param versions the keys and revisions of the records */
     private record Index(List<KeyValue> versions, DecodedRollouts decoded) {}
@@ -44,13 +50,13 @@ public final class RolloutIndexCache {
     record Delivery(RolloutRecord rollout, long replaced) {}
 
     /** Returns the file's rollouts by the release that each one delivers. */
-    Map<Long, Delivery> find(KeyspaceClient reads, Coordinate file, ReadLevel level) {
-        return read(reads, file.environment(), level, false).byFile.getOrDefault(file, Map.of());
+    Map<Long, Delivery> find(Coordinate file, ReadLevel level) {
+        return read(file.environment(), level, false).byFile.getOrDefault(file, Map.of());
     }
 
     /** Returns the rollouts of an environment, newest first. */
-    public RolloutHistory list(KeyspaceClient reads, String environment, ReadLevel level) {
-        DecodedRollouts all = read(reads, environment, level, true);
+    public RolloutHistory list(String environment, ReadLevel level) {
+        DecodedRollouts all = read(environment, level, true);
         return new RolloutHistory(List.copyOf(all.records), all.isFull());
     }
 
@@ -59,7 +65,7 @@ public final class RolloutIndexCache {
      *
      * @param retains whether the caller keeps all records, which then outlive their entry in the cache
      */
-    private DecodedRollouts read(KeyspaceClient reads, String environment, ReadLevel level, boolean retains) {
+    private DecodedRollouts read(String environment, ReadLevel level, boolean retains) {
         Operation.Range records = Operation.Range.of(RolloutKeys.records(environment));
         KeyspaceClient.Found found = reads.found(records.withView(Operation.View.KEYS_ONLY), level);
         List<KeyValue> versions = found.keyValues();
@@ -68,7 +74,7 @@ public final class RolloutIndexCache {
         if (cached != null && !retains) return cached.decoded;
         long stored = reads.measure(List.of(records.range()));
         RequestMemory.announce(estimateBytes(stored, versions.size()));
-        return findOrScan(reads, environment, versions).decoded;
+        return findOrScan(environment, versions).decoded;
     }
 
     private static long estimateBytes(long storedBytes, long records) {
@@ -81,7 +87,7 @@ public final class RolloutIndexCache {
         return index == null || !index.versions.equals(versions) ? null : index;
     }
 
-    private Index findOrScan(KeyspaceClient reads, String environment, List<KeyValue> versions) {
+    private Index findOrScan(String environment, List<KeyValue> versions) {
         Index cached = findCurrent(environment, versions);
         if (cached != null) return cached;
         Operation.Range records = Operation.Range.of(RolloutKeys.records(environment));

@@ -23,6 +23,7 @@ import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Plan.Direction;
 import dev.attune.services.pipeline.Plan.Exposure;
 import dev.attune.services.pipeline.Plan.PlannedEdit;
@@ -43,10 +44,10 @@ final class EditValidator {
     private final ContentChecker checker;
     private final RollbackHistory history;
 
-    EditValidator(KeyspaceClient store, ContentChecker checker) {
+    EditValidator(KeyspaceClient store, ContentChecker checker, RolloutIndexCache rollouts) {
         this.store = store;
         this.checker = checker;
-        this.history = new RollbackHistory(store);
+        this.history = new RollbackHistory(store, rollouts);
     }
 
     /** Fails with the reason why the edit cannot be released. */

@@ -17,10 +17,11 @@ import java.util.Optional;
 /** Determines from the history of a file how far a rollback goes back. Thread-safe; blocks. */
 final class RollbackHistory {
     private final KeyspaceClient store;
-    private final RolloutIndexCache rollouts = new RolloutIndexCache();
+    private final RolloutIndexCache rollouts;
 
-    RollbackHistory(KeyspaceClient store) {
+    RollbackHistory(KeyspaceClient store, RolloutIndexCache rollouts) {
         this.store = store;
+        this.rollouts = rollouts;
     }
 
     /** Returns {@code FORWARD} for a release that was never current. */

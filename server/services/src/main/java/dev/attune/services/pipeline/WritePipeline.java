@@ -23,6 +23,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.secrets.Secrets;
@@ -62,6 +63,7 @@ public final class WritePipeline {
     private final Audit audit;
     private final ContentParser parser;
     private final DeclaredValues declared;
+    private final RolloutIndexCache rolloutIndex;
     private final EditValidator validator;
     private final ReleaseGate gate;
     private final InstanceDelivery delivery;
@@ -80,8 +82,14 @@ public final class WritePipeline {
         this.audit = audit;
         this.parser = new ContentParser(secrets, store::compatibilityLevel);
         this.declared = new DeclaredValues(store, policies);
-        this.validator = new EditValidator(store, checker);
+        this.rolloutIndex = new RolloutIndexCache(store);
+        this.validator = new EditValidator(store, checker, rolloutIndex);
         this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit, store::compatibilityLevel);
+    }
+
+    /** Returns the index of past rollouts, for the other services on the same keyspace. */
+    public RolloutIndexCache rolloutIndex() {
+        return rolloutIndex;
     }
 
     /**

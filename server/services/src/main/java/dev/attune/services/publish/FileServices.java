@@ -35,7 +35,7 @@ public record FileServices(
         PolicyCache policyCache = new PolicyCache(store, texts);
         PolicyFiles policies = new PolicyFiles(store, policyCache);
         DeclaredValues declared = new DeclaredValues(store, policies);
-        FileService reader = new FileService(store, secrets, declared, audit);
+
         WritePipeline pipeline = new WritePipeline(
                 store,
                 audit,
@@ -43,6 +43,7 @@ public record FileServices(
                 policies,
                 new ContentChecker(store, secrets, texts, policies, instances),
                 rollouts);
+        FileService reader = new FileService(store, secrets, declared, audit, pipeline.rolloutIndex());
         return new FileServices(
                 reader,
                 new PublishService(store, pipeline, reader, secrets, clock),

@@ -33,10 +33,11 @@ final class ReleasePurge {
 
     private final KeyspaceClient reads;
     private final Audit audit;
-    private final RolloutIndexCache rollouts = new RolloutIndexCache();
+    private final RolloutIndexCache rollouts;
 
-    ReleasePurge(KeyspaceClient reads, Audit audit) {
+    ReleasePurge(KeyspaceClient reads, Audit audit, RolloutIndexCache rollouts) {
         this.reads = reads;
+        this.rollouts = rollouts;
         this.audit = audit;
     }
 

@@ -17,6 +17,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.IndependentSteps;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.outcomes.RolloutIndexCache;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,11 +34,13 @@ public final class ReleaseRetention {
     private static final int PAGE_KEYS = 5_000;
 
     private final KeyspaceClient reads;
+    private final RolloutIndexCache rollouts;
     private final Audit audit;
     private final Clock clock;
 
-    public ReleaseRetention(KeyspaceClient reads, Audit audit, Clock clock) {
+    public ReleaseRetention(KeyspaceClient reads, Audit audit, Clock clock, RolloutIndexCache rollouts) {
         this.reads = reads;
+        this.rollouts = rollouts;
         this.audit = audit;
         this.clock = clock;
     }
@@ -47,7 +50,7 @@ public final class ReleaseRetention {
      * FAILED_PRECONDITION} when instances get it.
      */
     public PurgeResponse purge(String who, Coordinate file, long release, String reason) {
-        return new ReleasePurge(reads, audit).run(who, file, release, reason);
+        return new ReleasePurge(reads, audit, rollouts).run(who, file, release, reason);
     }
 
     /** Returns the releases of a file that have one of its current secrets in plaintext. */

@@ -6,36 +6,26 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
-import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.model.kv.Operation;
-import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Rollout;
-import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutKeys;
-import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.WatchInbox;
-import dev.attune.services.outcomes.RolloutScanner;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSpec;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -59,7 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RolloutNode implements Voters {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutNode.class);
-    private static final String ROOT = "rollout/";
+
     private static final long TICK_MILLIS = 100;
     private static final int OBSERVE_TICKS = 10;
     private static final int TOLERATED_RESPONSES = 16;
@@ -77,7 +67,7 @@ public final class RolloutNode implements Voters {
     private final ActiveRollouts rollouts = new ActiveRollouts();
     private final RolloutAgent agent;
     private final RolloutController controller;
-    private final RolloutWaiters waiting = new RolloutWaiters();
+
     private final AtomicLong names = new AtomicLong();
     // The fields below are accessed only on the lane.
     private boolean settling;
@@ -254,17 +244,6 @@ public final class RolloutNode implements Voters {
         moveSoon();
     }
 
-    /**
-     * Completes when a rollout's record next changes or may have changed, or after {@code millis}. To miss no change,
-     * call this before reading the record.
-     */
-    CompletableFuture<Void> moved(RolloutId id, long millis) {
-        CompletableFuture<Void> moved = new CompletableFuture<>();
-        lane.execute(() -> waiting.add(id, moved));
-        moved.whenComplete((done, failure) -> lane.execute(() -> waiting.remove(id, moved)));
-        return moved.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
-    }
-
     private boolean leads() {
         boolean now = leading.getAsBoolean();
         // Absences and times measured in an earlier period of leadership no longer apply (R7).
@@ -337,28 +316,26 @@ public final class RolloutNode implements Voters {
 
     /** Loads the unfinished rollouts, then watches for changes. */
     private void follow() {
-        Loading loading = new Loading();
-        environments(loading, SystemKeys.of(ROOT))
-                .thenCompose(done -> records(loading, 0))
-                .thenCompose(done -> targets(loading, 0))
-                .whenComplete((done, failure) -> lane.execute(() -> {
-                    if (failure == null) loaded(loading);
+        CompletableFuture.completedFuture(reads)
+                .thenApplyAsync(UnfinishedRollouts::load, workers)
+                .whenComplete((found, failure) -> lane.execute(() -> {
+                    if (failure == null) loaded(found);
                     else later(this::follow, FOLLOW_RETRY_MILLIS);
                 }));
     }
 
-    private void loaded(Loading loading) {
+    private void loaded(UnfinishedRollouts found) {
         unwatch();
         rollouts.clear();
         recordsChanged = true;
         controller.forget();
         agent.restart();
-        for (KeyValue each : loading.found) changed(new Event(each, null));
-        rollouts.advance(loading.revision);
-        waiting.movedAll();
+        for (KeyValue each : found.keyValues()) changed(new Event(each, null));
+        rollouts.advance(found.revision());
+
         WatchInbox box = new WatchInbox(lane, this::handle);
         inbox = box;
-        Keyspace.Watch started = keyspace.watch(WatchSpec.of(RolloutKeys.all(), loading.revision + 1), box);
+        Keyspace.Watch started = keyspace.watch(WatchSpec.of(RolloutKeys.all(), found.revision() + 1), box);
         watch = started;
         box.fedBy(started);
         moveSoon();
@@ -366,12 +343,8 @@ public final class RolloutNode implements Voters {
 
     private void changed(Event event) {
         rollouts.changed(event).ifPresent(address -> {
-            if (address instanceof RolloutKeys.Address.OfRecord) {
-                recordsChanged = true;
-                waiting.moved(address.rollout());
-            } else {
-                targetsChanged = true;
-            }
+            if (address instanceof RolloutKeys.Address.OfRecord) recordsChanged = true;
+            else targetsChanged = true;
             agent.changed(address);
         });
     }
@@ -389,65 +362,5 @@ public final class RolloutNode implements Voters {
             unwatch();
             later(this::follow, FOLLOW_RETRY_MILLIS);
         }
-    }
-
-    /** The state of a load, all read at one revision. */
-    private static final class Loading {
-        private final List<String> environments = new ArrayList<>();
-        private final List<RolloutId> unfinished = new ArrayList<>();
-        private final List<KeyValue> found = new ArrayList<>();
-        private long revision;
-    }
-
-    /** Skips from environment to environment: one small read for each, however many rollouts it has had. */
-    private CompletableFuture<Void> environments(Loading loading, Bytes from) {
-        KeyRange left = new KeyRange(from, RolloutKeys.all().end());
-        Operation.Range first =
-                at(loading, Operation.Range.of(left).withLimit(1).withView(Operation.View.KEYS_ONLY));
-        return reads.async().found(first, ReadLevel.STALE).thenCompose(read -> {
-            if (loading.revision == 0) loading.revision = read.revision();
-            if (read.keyValues().isEmpty()) return CompletableFuture.completedFuture(null);
-            String environment = read.keyValues().get(0).key().toUtf8().split("/", -1)[1];
-            loading.environments.add(environment);
-            return environments(
-                    loading,
-                    KeyRange.prefix(SystemKeys.of(ROOT + environment + "/")).end());
-        });
-    }
-
-    private static Operation.Range at(Loading loading, Operation.Range range) {
-        return loading.revision == 0 ? range : range.atRevision(loading.revision);
-    }
-
-    private CompletableFuture<Void> records(Loading loading, int index) {
-        if (index == loading.environments.size()) return CompletableFuture.completedFuture(null);
-        Operation.Range range = Operation.Range.of(RolloutKeys.records(loading.environments.get(index)));
-        int first = loading.found.size();
-        return CompletableFuture.runAsync(
-                        () -> RolloutScanner.scan(reads, at(loading, range), each -> {
-                            RolloutRecord record = RolloutRecordCodec.decodeRecord(each.value());
-                            if (record.phase().isEnd()) return;
-                            loading.found.add(first, each);
-                            loading.unfinished.add(new RolloutId(record.environment(), record.number()));
-                        }),
-                        workers)
-                .thenCompose(done -> records(loading, index + 1));
-    }
-
-    private CompletableFuture<Void> targets(Loading loading, int index) {
-        if (index == loading.unfinished.size()) return CompletableFuture.completedFuture(null);
-        RolloutId id = loading.unfinished.get(index);
-        Operation.Range instances = Operation.Range.of(RolloutKeys.instances(id.environment(), id.number()));
-        Operation.Range verdict = Operation.Range.of(KeyRange.key(RolloutKeys.verdict(id.environment(), id.number())));
-        return reads.async()
-                .found(at(loading, instances), ReadLevel.STALE)
-                .thenCompose(read -> {
-                    loading.found.addAll(read.keyValues());
-                    return reads.async().found(at(loading, verdict), ReadLevel.STALE);
-                })
-                .thenCompose(read -> {
-                    loading.found.addAll(read.keyValues());
-                    return targets(loading, index + 1);
-                });
     }
 }

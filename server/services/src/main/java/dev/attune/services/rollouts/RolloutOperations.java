@@ -60,6 +60,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Starts rollouts, shows them, and does what people ask of them. Any node serves any call; blocks. */
 public final class RolloutOperations {
@@ -73,16 +75,11 @@ public final class RolloutOperations {
     private final Clock clock;
     private final TransitionWriter writer;
     private final Around around;
-    private final RolloutIndexCache history = new RolloutIndexCache();
+    private final RolloutWatcher watcher;
 
-    /** Tells when a rollout is moved next; see {@link RolloutNode#moved}. */
-    @FunctionalInterface
-    interface Follow {
-        CompletableFuture<Void> moved(RolloutId id, long millis);
-    }
-
-    /** What of the node's rollouts it asks. */
-    record Around(Enrolment enrolment, Follow follow, GuardCheck guards, MemoryPool memory) {}
+    /** The other parts of the node that the operations use. */
+    record Around(
+            Enrolment enrolment, Executor workers, GuardCheck guards, MemoryPool memory, RolloutIndexCache index) {}
 
     RolloutOperations(
             KeyspaceClient reads,
@@ -98,6 +95,7 @@ public final class RolloutOperations {
         this.clock = clock;
         this.writer = writer;
         this.around = around;
+        this.watcher = new RolloutWatcher(reads);
     }
 
     /**
@@ -321,19 +319,23 @@ public final class RolloutOperations {
     /** Completes when a rollout has passed the step {@code after} or has ended, or when the time is over. */
     public CompletableFuture<Void> awaitStep(String environment, long number, long after, long millis) {
         if (millis <= 0) return CompletableFuture.completedFuture(null);
-        long startNanos = System.nanoTime();
-        CompletableFuture<Void> moved = around.follow.moved(new RolloutId(environment, number), millis);
-        return reads.async()
-                .one(RolloutKeys.record(environment, number), ReadLevel.LINEARIZABLE)
-                .thenCompose(found -> {
-                    RolloutRecord record = RolloutRecordCodec.decodeRecord(
-                            found.orElseThrow(() -> absent(environment, number)).value());
-                    if (record.phase().isEnd() || record.step() > after)
-                        return CompletableFuture.<Void>completedFuture(null);
-                    return moved.thenCompose(done -> awaitStep(
-                            environment, number, after, millis - (System.nanoTime() - startNanos) / 1_000_000));
-                })
-                .whenComplete((done, failure) -> moved.complete(null));
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        Operation.Range key = Operation.Range.of(KeyRange.key(RolloutKeys.record(environment, number)));
+        return reads.async().found(key, ReadLevel.LINEARIZABLE).thenCompose(found -> {
+            if (found.keyValues().isEmpty()) throw absent(environment, number);
+            RolloutRecord record =
+                    RolloutRecordCodec.decodeRecord(found.keyValues().get(0).value());
+            if (record.phase().isEnd() || record.step() > after) return CompletableFuture.completedFuture(null);
+            return watcher.watchNextChange(
+                            new RolloutId(environment, number), found.revision(), endNanos - System.nanoTime())
+                    .thenComposeAsync(
+                            changed -> awaitStep(
+                                    environment,
+                                    number,
+                                    after,
+                                    TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime())),
+                            around.workers);
+        });
     }
 
     /** The key of the record, and the revision it was read at. */
@@ -350,7 +352,7 @@ public final class RolloutOperations {
 
     /** The rollouts of an environment, newest first. */
     public RolloutHistory list(String environment) {
-        return history.list(reads, environment, ReadLevel.LINEARIZABLE);
+        return around.index.list(environment, ReadLevel.LINEARIZABLE);
     }
 
     /** Connected instances that are concerned and are not asked, because they understand no directives. */

@@ -40,7 +40,7 @@ public final class RolloutParts {
                 given.clock(),
                 writer,
                 new RolloutOperations.Around(
-                        enrolment, node::moved, guards, given.memory().rollouts()));
+                        enrolment, given.workers(), guards, given.memory().rollouts(), pipeline.rolloutIndex()));
         rollouts = new RolloutService(service);
         restarts = new RestartService(reads, files, audit, given.clock());
     }

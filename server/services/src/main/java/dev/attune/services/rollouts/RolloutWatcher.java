@@ -45,18 +45,25 @@ final class RolloutWatcher {
         while (seen.record != null && !seen.record.phase().isEnd() && !condition.test(seen.record.phase())) {
             long leftNanos = end - System.nanoTime();
             if (leftNanos <= 0) break;
-            CompletableFuture<Boolean> moved = new CompletableFuture<>();
-            WatchSpec changes = new WatchSpec(toRange(id), seen.revision + 1, false, true, true, false, 0);
-            Keyspace.Watch watch = store.watch(changes, message -> {
-                moved.complete(true);
-                return true;
-            });
-            try (watch) {
-                Futures.await(moved.completeOnTimeout(false, leftNanos, TimeUnit.NANOSECONDS));
-            }
+            Futures.await(watchNextChange(id, seen.revision, leftNanos));
             seen = read(id, ReadLevel.atLeast(seen.revision));
         }
         return seen;
+    }
+
+    /**
+     * Completes when a rollout's record changes after a revision, or may have changed, or when the time is over. Does not block. The result
+     * can complete on the thread that serves all watches, so continue on another one.
+     */
+    CompletableFuture<Boolean> watchNextChange(RolloutId id, long revision, long nanos) {
+        CompletableFuture<Boolean> changed = new CompletableFuture<>();
+        WatchSpec changes = new WatchSpec(toRange(id), revision + 1, false, true, true, false, 0);
+        Keyspace.Watch watch = store.watch(changes, message -> {
+            changed.complete(true);
+            return true;
+        });
+        return changed.completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS)
+                .whenComplete((done, failure) -> watch.close());
     }
 
     /** Returns the progress of each target; nothing if the rollout was deleted meanwhile. */

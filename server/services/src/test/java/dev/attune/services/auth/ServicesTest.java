@@ -300,7 +300,8 @@ final class ServicesTest {
         matrix.row("FileService.summarize/2", Permission.KNOWN, by -> files.reader()
                 .summarize(by, "prod"));
         matrix.row("OverviewService.of/1", Permission.KNOWN, attention::of);
-        ReleaseRetention retention = new ReleaseRetention(reads, audit, Clock.systemUTC());
+        ReleaseRetention retention = new ReleaseRetention(
+                reads, audit, Clock.systemUTC(), files.pipeline().rolloutIndex());
         estate(new BulkFileService(
                 files.reader(),
                 new SettingsService(reads, audit),

@@ -11,6 +11,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.WriteOptions;
 import dev.attune.services.retention.ReleaseRetention;
@@ -41,7 +42,7 @@ final class ReleaseRetentionTest {
             KeyspaceClient reads = new KeyspaceClient(store);
             reads.run(new Operation.Txn(List.of(), writes, List.of()));
 
-            assertThat(new ReleaseRetention(reads, new Audit(clock), clock).run("prod"))
+            assertThat(new ReleaseRetention(reads, new Audit(clock), clock, new RolloutIndexCache(reads)).run("prod"))
                     .isEqualTo(4);
         }
     }

@@ -126,7 +126,7 @@ final class RolloutRetentionTest {
                         .join();
             }
 
-            var history = new RolloutIndexCache().list(new KeyspaceClient(store), "prod", ReadLevel.STALE);
+            var history = new RolloutIndexCache(new KeyspaceClient(store)).list("prod", ReadLevel.STALE);
 
             assertThat(history.truncated()).isTrue();
             assertThat(history.records()).extracting(RolloutRecord::number).containsExactly(7L, 6L, 5L, 4L, 3L, 1L);

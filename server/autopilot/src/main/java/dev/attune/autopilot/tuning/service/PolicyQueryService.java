@@ -72,10 +72,12 @@ public final class PolicyQueryService {
     private final KeyspaceClient reads;
     private final InstanceReader instances;
     private final PolicyCache cachedPolicies;
-    private final RolloutIndexCache rollouts = new RolloutIndexCache();
+    private final RolloutIndexCache rollouts;
 
-    public PolicyQueryService(KeyspaceClient reads, InstanceReader instances, PolicyCache cachedPolicies) {
+    public PolicyQueryService(
+            KeyspaceClient reads, InstanceReader instances, PolicyCache cachedPolicies, RolloutIndexCache rollouts) {
         this.instances = instances;
+        this.rollouts = rollouts;
         this.reads = reads;
         this.cachedPolicies = cachedPolicies;
     }

@@ -135,7 +135,8 @@ final class TuningFixture implements AutoCloseable {
                 cachedPolicies,
                 new TuningMetrics(),
                 clock);
-        views = new PolicyQueryService(reads, services.instances(), cachedPolicies);
+        views = new PolicyQueryService(
+                reads, services.instances(), cachedPolicies, files.pipeline().rolloutIndex());
         commands = new DecisionService(services, views);
         holds = new OverrideService(services, views, files.publisher());
         lab = new BacktestService(services, views, new PolicyTexts());

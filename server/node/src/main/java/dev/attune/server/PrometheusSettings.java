@@ -1,7 +1,7 @@
 package dev.attune.server;
 
 import dev.attune.autopilot.prometheus.PrometheusClient;
-import dev.attune.autopilot.prometheus.PrometheusServer;
+import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
 import java.net.URI;
@@ -64,7 +64,7 @@ final class PrometheusSettings {
             if (value.isBlank()) continue;
             Matcher prefixed = FOR_ENVIRONMENT.matcher(value.strip());
             boolean named = prefixed.matches();
-            String environment = named ? prefixed.group(1) : PrometheusClient.ANY_ENVIRONMENT;
+            String environment = named ? prefixed.group(1) : PrometheusServer.ANY_ENVIRONMENT;
             if (byEnvironment.put(environment, named ? prefixed.group(2) : value.strip()) != null)
                 throw new IllegalArgumentException(option + ": two values for one environment (expected: one)");
         }

@@ -1,6 +1,6 @@
 package dev.attune.server;
 
-import dev.attune.autopilot.prometheus.PrometheusServer;
+import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.consensus.LogStatus;
 import dev.attune.http.OutboundProxySelector;
 import dev.attune.model.AttuneException;

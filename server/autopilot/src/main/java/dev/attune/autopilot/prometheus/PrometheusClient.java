@@ -1,5 +1,6 @@
 package dev.attune.autopilot.prometheus;
 
+import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.autopilot.scrape.BoundedText;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.Problems;
@@ -25,9 +26,6 @@ import org.slf4j.LoggerFactory;
 
 /** Sends instant queries to the configured servers, within limits of time and size. Thread-safe; never blocks. */
 public final class PrometheusClient {
-    /** The key of the server for environments that have none of their own. */
-    public static final String ANY_ENVIRONMENT = "";
-
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusClient.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int RESPONSE_BYTES_MAX = 64 << 10;
@@ -53,7 +51,7 @@ public final class PrometheusClient {
      * @param instances the ids of the connected instances
      */
     CompletableFuture<PrometheusResponse> query(SignalScope scope, ExternalQuery query, Collection<String> instances) {
-        PrometheusServer server = servers.getOrDefault(scope.environment(), servers.get(ANY_ENVIRONMENT));
+        PrometheusServer server = servers.getOrDefault(scope.environment(), servers.get(PrometheusServer.ANY_ENVIRONMENT));
         if (server == null)
             return CompletableFuture.completedFuture(PrometheusResponse.failure("no Prometheus is configured for "
                     + scope.environment() + "; an administrator starts every node with --prometheus URL"));
@@ -86,7 +84,7 @@ public final class PrometheusClient {
 
     /** Returns the alerting rules of an environment's server, which are cached briefly. The future never fails. */
     synchronized CompletableFuture<AlertRules> listAlertRules(String environment) {
-        PrometheusServer server = servers.getOrDefault(environment, servers.get(ANY_ENVIRONMENT));
+        PrometheusServer server = servers.getOrDefault(environment, servers.get(PrometheusServer.ANY_ENVIRONMENT));
         if (server == null)
             return CompletableFuture.completedFuture(
                     AlertRules.unknown("no Prometheus is configured to list its rules"));

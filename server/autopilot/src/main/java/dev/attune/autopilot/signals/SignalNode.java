@@ -1,5 +1,6 @@
 package dev.attune.autopilot.signals;
 
+import dev.attune.services.autopilot.PeerChannel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.consensus.LogStatus;
@@ -69,7 +70,7 @@ public final class SignalNode {
     public record Dependencies(
             Keyspace keyspace,
             InstanceDirectory instances,
-            PeerTransport transport,
+            PeerChannel peers,
             Executor workers,
             ScheduledExecutorService timer,
             Supplier<LogStatus> status,
@@ -83,7 +84,7 @@ public final class SignalNode {
         this.roster = new Roster(dependencies.memory().subscriptions());
         this.signals = new LeaderSignalStore(
                 roster, dependencies.steps(), dependencies.memory().signals(), System::nanoTime);
-        this.peers = new SignalPeers(dependencies.transport());
+        this.peers = new SignalPeers(dependencies.peers());
         this.follower = new RosterFollower(
                 dependencies.keyspace(),
                 dependencies.workers(),
@@ -179,7 +180,7 @@ public final class SignalNode {
         dependencies.workers().execute(() -> signals.step(dependencies.clock().millis()));
     }
 
-    /** Takes batches whose senders were authorised; otherwise as {@link Intake#take}. */
+    /** Takes batches whose senders were authorised; otherwise as {@link SignalService#take}. */
     public CompletableFuture<IngestResult> take(List<SignalBatch> batches, long bytes) {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.signals;
 
+import dev.attune.services.autopilot.PeerChannel;
 import dev.attune.config.record.Records;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
@@ -14,16 +15,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** What members ask of the leader about signals: to take some, or to answer a question. Nothing is forwarded twice. */
 final class SignalPeers {
-    private static final int SERVICE = 33;
+    
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int TAKE = 1;
     private static final int ASK = 2;
     private static final int LIST_STORED = 3;
 
-    private final PeerTransport transport;
+    private final PeerChannel channel;
 
-    SignalPeers(PeerTransport transport) {
-        this.transport = transport;
+    SignalPeers(PeerChannel channel) {
+        this.channel = channel;
     }
 
     /** Who answers the calls of others. */
@@ -37,7 +38,7 @@ final class SignalPeers {
     }
 
     void serve(Answers answers) {
-        transport.serve(SERVICE, (from, message) -> {
+        channel.serve(message -> {
             try {
                 return answer(answers, message);
             } catch (RuntimeException e) {
@@ -83,6 +84,6 @@ final class SignalPeers {
                 .byteValue(kind)
                 .raw(body, 0, body.length)
                 .toArray();
-        return transport.call(leader, SERVICE, request, TIMEOUT);
+        return channel.call(leader,  request, TIMEOUT);
     }
 }

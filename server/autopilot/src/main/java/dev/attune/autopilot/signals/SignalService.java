@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * Signals for callers, who report for the applications that they may report for, and ask about those that they may read. Any
  * node serves any call, by asking the one that leads; answers are JSON. Callable from any thread; a method that returns no future blocks.
  */
-public final class SignalService implements Intake {
+public final class SignalService {
     private final SignalNode node;
     private final KeyspaceClient reads;
     private final Audit audit;
@@ -31,7 +31,12 @@ public final class SignalService implements Intake {
         this.audit = audit;
     }
 
-    @Override
+    /**
+     * Accepts batches of applications that the caller may report for. Fails with {@code OVERLOADED} if too many are in progress, and with
+     * {@code UNAVAILABLE} if there is no leader.
+     *
+     * @param bytes an estimate of the memory that the batches hold until this completes
+     */
     public CompletableFuture<IngestResult> take(Principal caller, List<SignalBatch> batches, long bytes) {
         caller.require(Permission.KNOWN);
         for (SignalBatch each : batches)

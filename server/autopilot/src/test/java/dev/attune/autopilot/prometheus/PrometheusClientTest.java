@@ -2,6 +2,7 @@ package dev.attune.autopilot.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.services.autopilot.PrometheusServer;
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.access.Verb;
 import dev.attune.autopilot.signals.SignalScope;

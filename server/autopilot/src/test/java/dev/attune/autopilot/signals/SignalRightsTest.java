@@ -2,6 +2,8 @@ package dev.attune.autopilot.signals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.services.autopilot.PeerChannel;
+import java.util.function.Function;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.consensus.LogStatus;
@@ -106,22 +108,13 @@ final class SignalRightsTest {
     }
 
     /** Without other members. */
-    private static final class Unconnected implements PeerTransport {
-        @Override
-        public CompletableFuture<byte[]> call(MemberId to, int service, byte[] request, Duration timeout) {
-            return CompletableFuture.failedFuture(new IllegalStateException("call to " + to));
-        }
+    private static final class Unconnected implements PeerChannel {
+@Override
+public CompletableFuture<byte[]> call(MemberId node, byte[] request, Duration timeout) {
+return CompletableFuture.failedFuture(new IllegalStateException("call to " + node));
+}
 
-        @Override
-        public void send(MemberId to, int service, byte[] message) {}
-
-        @Override
-        public void serve(int service, Handler handler) {}
-
-        @Override
-        public void onDisconnect(Consumer<MemberId> listener) {}
-
-        @Override
-        public void close() {}
-    }
+@Override
+public void serve(Function<byte[], CompletableFuture<byte[]>> handler) {}
+}
 }

@@ -1,7 +1,9 @@
 package dev.attune.server.node;
 
+import dev.attune.services.autopilot.AutopilotProvider;
+import dev.attune.services.autopilot.Autopilot;
 import dev.attune.autopilot.prometheus.PrometheusClient;
-import dev.attune.autopilot.prometheus.PrometheusServer;
+import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.LogStatus;
@@ -112,7 +114,7 @@ public final class AttuneNode implements AutoCloseable {
     private final NodeOptions options;
     private final Clock clock;
     private final Steps metricStep;
-    private final PrometheusClient prometheus = new PrometheusClient();
+    private final AutopilotProvider autopilotProvider = AutopilotProvider.load();
     private final DataDirectory data;
     private final FormatMarker formatMarker;
     private final SecretKeyFile secretKeys;
@@ -132,6 +134,7 @@ public final class AttuneNode implements AutoCloseable {
     private final ClusterBootstrap bootstrap;
     private final CertificateReloader renewal;
     private final FacadeListeners facades;
+private final Autopilot autopilot;
     private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
     private volatile Optional<BackupSchedule> backups = Optional.empty();
     // A joining node serves no clients until it has asked for the encryption keys.
@@ -184,7 +187,9 @@ public final class AttuneNode implements AutoCloseable {
         LiveStreams streams = access.createStreams();
         startClientGate(streams);
         RouteTable table = new RouteTable();
-        facades = new FacadeListeners(mount(table, streams, secrets), requests, core.threads());
+        Mounted mounted = mount(table, streams, secrets);
+autopilot = mounted.autopilot();
+facades = new FacadeListeners(mounted.services(), requests, core.threads());
         listener = new HttpListener(vertx, table, access.tokens(), streams, requests);
         bootstrap = new ClusterBootstrap(core.keyspace(), data.tokenFile(), options.administratorToken(), clock);
         try {
@@ -285,7 +290,10 @@ public final class AttuneNode implements AutoCloseable {
         return log;
     }
 
-    private Services mount(RouteTable table, LiveStreams streams, Secrets secrets) {
+    /** The parts that the node still needs after it has mounted their routes. */
+private record Mounted(Services services, Autopilot autopilot) {}
+
+private Mounted mount(RouteTable table, LiveStreams streams, Secrets secrets) {
         Audit audit = new Audit(clock);
         KeyService keys = keys(table, streams, audit);
         AccessKeys signing = access.mount(table, secrets, audit);
@@ -313,15 +321,13 @@ public final class AttuneNode implements AutoCloseable {
         HistoryCompactor history = new HistoryCompactor(core.keyspace(), core::compactedRevision, audit, clock);
         new HistoryRoutes(history).mount(table);
         leader.every(60, "history-compaction", history::trim);
-        SignalWiring measuring = new SignalWiring(core, transport, directory, clock, metricStep, prometheus);
-        RolloutParts rollouts = measuring.createRollouts(files, directory, connected, audit);
-        TuningWiring tuning = measuring.createTuning(files, policies, connected, rollouts, audit);
-        ChangeService changes = services.mount(table, leader, directory, rollouts, tuning);
+        Autopilot autopilot = createAutopilot(new AutopilotProvider.Sources(core.keyspace(), files, policies, directory, connected));
+RolloutParts rollouts = services.createRollouts(directory, autopilot.guardCheck());
+Autopilot.Engine tuning = autopilot.createEngine(rollouts);
+ChangeService changes = services.mount(table, leader, directory, rollouts, tuning);
         rollouts.mount(table);
-        measuring.mount(table, rollouts, leader);
-        tuning.mount(table);
-        leader.every(1, "tuning", tuning::turn);
-        leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);
+        tuning.start(table, leader::every);
+leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);
         requests.addWorkers(
                 core.threads().requests()::countWorking, core.threads().requests()::countQueued);
         Voters voters = instanceWiring.voters().inFrontOf(rollouts.voters());
@@ -330,20 +336,20 @@ public final class AttuneNode implements AutoCloseable {
                         data,
                         streams,
                         rollouts.meters(),
-                        tuning.meters(),
+                        
                         requests,
                         syncs,
                         instances,
                         connections,
                         NotificationWiring.mount(table, core, secrets, clock),
-                        List.of(leader::writeTo, votes::writeTo))
+                        List.of(tuning::writeMetrics, leader::writeTo, votes::writeTo))
                 .mount(table);
         SubscriptionService subscriptions =
                 ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader(), clock);
         SessionServices.Fleet fleet = new SessionServices.Fleet(
                 instances,
                 voters,
-                measuring.access(),
+                autopilot.metricSink(),
                 new StartFailureService(new KeyspaceClient(core.keyspace()), clock)::report);
         SessionServices sessions = new SessionServices(
                 keys,
@@ -369,7 +375,7 @@ public final class AttuneNode implements AutoCloseable {
                 () -> ClusterView.of(core.cluster().status()),
                 this::readLevel,
                 core.threads().requests());
-        return new Services(
+        Services shared = new Services(
                 access.tokens(),
                 signing,
                 keys,
@@ -379,9 +385,15 @@ public final class AttuneNode implements AutoCloseable {
                 changes,
                 settings,
                 subscriptions,
-                instances,
-                host);
-    }
+                instances, host);
+return new Mounted(shared, autopilot);
+}
+
+private Autopilot createAutopilot(AutopilotProvider.Sources sources) {
+AutopilotProvider.Host host = new AutopilotProvider.Host(
+core.threads().workers(), core.threads().timer(), core::status, new AutopilotChannel(transport), core.host().memory(), clock, metricStep);
+return autopilotProvider.create(host, sources);
+}
 
     /** Mounts the raw keys, over REST and gRPC. */
     private KeyService keys(RouteTable table, LiveStreams streams, Audit audit) {
@@ -477,7 +489,7 @@ public final class AttuneNode implements AutoCloseable {
 
     /** Sets the servers that run the PromQL of guards and policies, by environment. */
     public void usePrometheus(Map<String, PrometheusServer> servers) {
-        prometheus.configure(servers);
+        autopilot.usePrometheus(servers);
     }
 
     /** Lets the console link to the manual at this address. */

@@ -39,7 +39,7 @@ record NodeMetrics(
         DataDirectory data,
         LiveStreams streams,
         RolloutMetrics rollouts,
-        TuningMetrics tuning,
+        
         RequestMetrics requests,
         Histogram syncs,
         Instances instances,
@@ -71,7 +71,7 @@ record NodeMetrics(
         rollouts(out);
         notifications.write(out);
         keyStatuses(out);
-        tuning.writeTo(out);
+        
         others.forEach(each -> each.accept(out));
         return out.toString();
     }

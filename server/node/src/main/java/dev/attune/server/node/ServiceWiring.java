@@ -1,5 +1,8 @@
 package dev.attune.server.node;
 
+import dev.attune.services.rollouts.RolloutNode;
+import dev.attune.services.rollouts.GuardCheck;
+import dev.attune.services.autopilot.Autopilot;
 import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.http.RouteTable;
 import dev.attune.server.api.AuditRoutes;
@@ -92,13 +95,19 @@ final class ServiceWiring {
         return fileServices;
     }
 
-    /** The result is what foreign protocols edit by. */
+    RolloutParts createRollouts(InstanceDirectory instances, GuardCheck guards) {
+RolloutNode.Dependencies dependencies = new RolloutNode.Dependencies(
+core.keyspace(), core.threads().background(), core.threads().timer(), () -> core.status().isLeader(), clock, core.host().memory());
+return new RolloutParts(dependencies, fileServices.pipeline(), files, instances, audit, guards);
+}
+
+/** Mounts the routes of the services and workflows. Returns the service for changes, which the compatibility APIs share. */
     ChangeService mount(
             RouteTable table,
             LeaderTasks leader,
             InstanceDirectory instances,
             RolloutParts rollouts,
-            TuningWiring tuning) {
+            Autopilot.Engine tuning) {
         InstanceService fleet = new InstanceService(instances, files);
         new InstanceRoutes(fleet, new StartFailureService(reads, clock)).mount(table);
         new CheckRoutes(fileServices.publisher(), fleet, clock).mount(table);

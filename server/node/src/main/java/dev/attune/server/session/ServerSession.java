@@ -489,27 +489,10 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void measured(ClientFrame.Measured frame) {
         SessionInstance one = present.get(frame.id());
-        if (one == null) return;
-        InstanceSpec spec = one.spec();
-        SignalOrigin source = new SignalOrigin(
-                new SignalScope(spec.environment(), spec.application()),
-                spec.id(),
-                new TreeMap<>(spec.labels()),
-                "sdk");
-        SignalBatch batch = new SignalBatch(source, frame.measurements(), frame.lines());
-        try {
-            // Nothing is answered; the list of sources shows when nothing comes.
-            services.fleet()
-                    .intake()
-                    .take(principal, List.of(batch), batch.bytes())
-                    .exceptionally(lost -> IngestResult.NOTHING);
-        } catch (AttuneException e) {
-            // Soft state: without a leader, or of somebody who may not report, there is nobody who would want it.
-            LOG.debug("event=signals-lost", e);
-        }
-    }
+        if (one != null) services.fleet().metrics().accept(principal, one.spec(), frame);
+}
 
-    private void open(long id, long credit, Consumer<Feed> start) {
+private void open(long id, long credit, Consumer<Feed> start) {
         Feed feed = new Feed(id, credit, outbox, () -> {
             feeds.remove(id);
             removeInstance(id);

@@ -1,5 +1,6 @@
 package dev.attune.server.session;
 
+import dev.attune.services.autopilot.InstanceMetricSink;
 import dev.attune.access.Principal;
 import dev.attune.autopilot.signals.Intake;
 import dev.attune.http.memory.MemoryBudget;
@@ -60,21 +61,15 @@ public record SessionServices(
     public record Topology(
             Supplier<Optional<String>> otherLeader, Supplier<List<NodeLoad>> nodes, LongSupplier staleMillis) {}
 
-    /**
-     * What the instances behind sessions say.
-     *
-     * @param instances who is there, and what became of its releases
-     * @param voters who takes part in rollouts
-     * @param intake what is measured
-     */
-    public record Fleet(
+    /** The receivers of what instances report through their sessions. */
+public record Fleet(
             InstanceRegistry instances,
             Voters voters,
-            Intake intake,
+            InstanceMetricSink metrics,
             BiConsumer<Principal, ClientFrame.StartFailed> startFailures) {
         /** Heard by nobody. */
         public static final Fleet NONE =
-                new Fleet(InstanceRegistry.NONE, Voters.NONE, Intake.NONE, (caller, report) -> {});
+                new Fleet(InstanceRegistry.NONE, Voters.NONE, InstanceMetricSink.NONE, (caller, report) -> {});
     }
 
     /** With instances that nobody hears. */

@@ -1,5 +1,6 @@
 package dev.attune.services.overview;
 
+import dev.attune.services.autopilot.Proposals;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.api.tuning.PolicyInfo;

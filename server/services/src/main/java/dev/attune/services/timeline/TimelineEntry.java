@@ -1,5 +1,7 @@
 package dev.attune.services.timeline;
 
+import dev.attune.services.outcomes.HistoryGap;
+import dev.attune.services.autopilot.Decided;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.model.config.Coordinate;
 import java.util.List;
@@ -25,18 +27,9 @@ public record TimelineEntry(
         List<KeyDiff.Entry> keys,
         Origin by,
         String outcome) {
-    /** Names an entry that stands for a release which was current and has been deleted from the history. */
-    public static final String GAP = "GAP";
-
-    /** Returns the text of a {@link #GAP} entry. */
-    public static String describeGap(long release) {
-        return "Release " + release
-                + " was current until this time. It was purged or removed by retention, so its values are unknown.";
-    }
-
     /** Returns the entry for the missing release that this entry replaced. */
     TimelineEntry toGap() {
-        return new TimelineEntry(atMillis, file, GAP, "", describeGap(replaced), 0, 0, List.of(), Origin.NONE, "");
+        return new TimelineEntry(atMillis, file, HistoryGap.KIND, "", HistoryGap.describe(replaced), 0, 0, List.of(), Origin.NONE, "");
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.attune.services.timeline;
 
+import dev.attune.services.autopilot.Decided;
+import dev.attune.services.autopilot.Decisions;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.change.Change;

@@ -59,8 +59,7 @@ class ModulesTest {
                             "api",
                             "access",
                             "http",
-                            "services",
-                            "transport")),
+                            "services")),
             entry(
                     "server",
                     Set.of(
@@ -77,8 +76,7 @@ class ModulesTest {
                             "api",
                             "access",
                             "http",
-                            "services",
-                            "autopilot")),
+                            "services")),
             entry("console", Set.of("http")),
             entry("facades", Set.of("model", "store", "config", "api", "access", "http", "services")),
             entry("simulator", Set.of("model", "store", "consensus", "consensus.paxos", "config", "rollout", "client")),

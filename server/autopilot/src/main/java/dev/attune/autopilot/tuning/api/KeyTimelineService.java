@@ -2,6 +2,7 @@ package dev.attune.autopilot.tuning.api;
 
 import static dev.attune.api.ApiValues.time;
 
+import dev.attune.services.outcomes.HistoryGap;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.tuning.KeyTimeline;
@@ -92,7 +93,7 @@ public final class KeyTimelineService {
                     && each.replaced() > numbers.first()
                     && !numbers.contains(each.replaced()))
                 lines.add(new Line(
-                        each.timeMillis(), TimelineEntry.GAP, "", TimelineEntry.describeGap(each.replaced()), 0));
+                        each.timeMillis(), HistoryGap.KIND, "", HistoryGap.describe(each.replaced()), 0));
             else if (before != null && Objects.equals(each.value(), before.value())) continue;
             if (each.outcome() != ReleaseOutcome.State.RELEASED) {
                 // An event without a value, so that the line of values follows what was current.

@@ -5,8 +5,8 @@ import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.AppPolicies;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
-import dev.attune.services.timeline.Decided;
-import dev.attune.services.timeline.Decisions;
+import dev.attune.services.autopilot.Decided;
+import dev.attune.services.autopilot.Decisions;
 import java.util.ArrayList;
 import java.util.List;
 

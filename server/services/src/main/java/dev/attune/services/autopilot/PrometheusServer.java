@@ -1,4 +1,4 @@
-package dev.attune.autopilot.prometheus;
+package dev.attune.services.autopilot;
 
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -11,7 +11,10 @@ import java.util.Map;
  * @param headers sent with every query; they may hold credentials and are never shown
  */
 public record PrometheusServer(URI url, Map<String, String> headers) {
-    public PrometheusServer {
+    /** The key of the server for environments that have none of their own. */
+public static final String ANY_ENVIRONMENT = "";
+
+public PrometheusServer {
         headers = Map.copyOf(headers);
         if (url.getRawUserInfo() != null)
             throw new IllegalArgumentException(
@@ -31,7 +34,7 @@ public record PrometheusServer(URI url, Map<String, String> headers) {
         }
     }
 
-    URI queryAddress() {
+    public URI queryAddress() {
         return URI.create(url.toString().replaceFirst("(/api/v1/query)?/*$", "") + "/api/v1/query");
     }
 

@@ -1,15 +1,13 @@
-package dev.attune.services.timeline;
+package dev.attune.services.autopilot;
 
 import dev.attune.model.config.Coordinate;
 
 /**
- * What a policy concluded.
+ * A decision of a tuning policy.
  *
- * @param policy its name
- * @param number of the decision
- * @param file that holds the key
- * @param outcome in a word
- * @param release that it made of the file; 0 for none
+ * @param number the number of the decision
+ * @param file the file that holds the key
+ * @param release the release that the decision created; 0 for none
  */
 public record Decided(
         String policy,

@@ -1,0 +1,12 @@
+package dev.attune.autopilot.wiring;
+
+import dev.attune.services.autopilot.AutopilotProvider;
+import dev.attune.services.autopilot.Autopilot;
+
+/** The entry point of this module. */
+public final class DefaultAutopilotProvider implements AutopilotProvider {
+@Override
+public Autopilot create(Host host, Sources sources) {
+return new AutopilotWiring(host, sources);
+}
+}

@@ -1,8 +1,7 @@
 package dev.attune.server;
 
-import dev.attune.autopilot.prometheus.PrometheusClient;
-import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.model.text.TextFile;
+import dev.attune.services.autopilot.PrometheusServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

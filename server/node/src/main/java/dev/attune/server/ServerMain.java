@@ -1,6 +1,5 @@
 package dev.attune.server;
 
-import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.consensus.LogStatus;
 import dev.attune.http.OutboundProxySelector;
 import dev.attune.model.AttuneException;
@@ -15,6 +14,7 @@ import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.node.Restore;
 import dev.attune.server.node.WitnessNode;
 import dev.attune.server.options.NodeOptions;
+import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.tuning.signal.Steps;
 import java.io.IOException;
 import java.io.PrintWriter;

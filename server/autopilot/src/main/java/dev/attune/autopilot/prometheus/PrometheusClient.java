@@ -1,11 +1,11 @@
 package dev.attune.autopilot.prometheus;
 
-import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.autopilot.scrape.BoundedText;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
+import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.tuning.signal.ExternalQuery;
 import dev.attune.tuning.signal.PromQlTemplate;
 import java.math.BigDecimal;
@@ -51,7 +51,8 @@ public final class PrometheusClient {
      * @param instances the ids of the connected instances
      */
     CompletableFuture<PrometheusResponse> query(SignalScope scope, ExternalQuery query, Collection<String> instances) {
-        PrometheusServer server = servers.getOrDefault(scope.environment(), servers.get(PrometheusServer.ANY_ENVIRONMENT));
+        PrometheusServer server =
+                servers.getOrDefault(scope.environment(), servers.get(PrometheusServer.ANY_ENVIRONMENT));
         if (server == null)
             return CompletableFuture.completedFuture(PrometheusResponse.failure("no Prometheus is configured for "
                     + scope.environment() + "; an administrator starts every node with --prometheus URL"));

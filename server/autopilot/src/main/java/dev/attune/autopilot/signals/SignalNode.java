@@ -1,6 +1,5 @@
 package dev.attune.autopilot.signals;
 
-import dev.attune.services.autopilot.PeerChannel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.consensus.LogStatus;
@@ -11,10 +10,10 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.wire.Decoder;
+import dev.attune.services.autopilot.PeerChannel;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.transport.PeerTransport;
 import dev.attune.tuning.signal.Steps;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.attune.autopilot.signals;
 
-import dev.attune.services.autopilot.PeerChannel;
 import dev.attune.config.record.Records;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
@@ -8,14 +7,14 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
-import dev.attune.transport.PeerTransport;
+import dev.attune.services.autopilot.PeerChannel;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** What members ask of the leader about signals: to take some, or to answer a question. Nothing is forwarded twice. */
 final class SignalPeers {
-    
+
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int TAKE = 1;
     private static final int ASK = 2;
@@ -84,6 +83,6 @@ final class SignalPeers {
                 .byteValue(kind)
                 .raw(body, 0, body.length)
                 .toArray();
-        return channel.call(leader,  request, TIMEOUT);
+        return channel.call(leader, request, TIMEOUT);
     }
 }

@@ -18,15 +18,15 @@ import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.consensus.LogStatus;
 import dev.attune.http.RouteTable;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.autopilot.Decisions;
+import dev.attune.services.autopilot.Proposals;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.autopilot.Proposals;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.rollouts.RolloutOperations;
-import dev.attune.services.autopilot.Decisions;
 import java.time.Clock;
 import java.util.function.Supplier;
 

@@ -1,15 +1,5 @@
 package dev.attune.autopilot.wiring;
 
-import java.util.Map;
-import dev.attune.http.metrics.MetricsText;
-import dev.attune.services.autopilot.Decisions;
-import dev.attune.services.autopilot.Proposals;
-import dev.attune.services.autopilot.PrometheusServer;
-import dev.attune.autopilot.signals.SessionSignalSink;
-import dev.attune.services.autopilot.InstanceMetricSink;
-import dev.attune.services.rollouts.GuardCheck;
-import dev.attune.services.autopilot.AutopilotProvider;
-import dev.attune.services.autopilot.Autopilot;
 import dev.attune.autopilot.otlp.OtlpRoutes;
 import dev.attune.autopilot.prometheus.AlertRoutes;
 import dev.attune.autopilot.prometheus.AlertService;
@@ -18,6 +8,7 @@ import dev.attune.autopilot.prometheus.ExternalQueryPoller;
 import dev.attune.autopilot.prometheus.PrometheusClient;
 import dev.attune.autopilot.scrape.Scraper;
 import dev.attune.autopilot.signals.LogLineRoutes;
+import dev.attune.autopilot.signals.SessionSignalSink;
 import dev.attune.autopilot.signals.SignalNode;
 import dev.attune.autopilot.signals.SignalRoutes;
 import dev.attune.autopilot.signals.SignalService;
@@ -29,108 +20,142 @@ import dev.attune.autopilot.verdicts.Guards;
 import dev.attune.autopilot.verdicts.RolloutTimes;
 import dev.attune.autopilot.verdicts.WarmUp;
 import dev.attune.http.RouteTable;
-import dev.attune.server.membership.LeaderTasks;
+import dev.attune.http.metrics.MetricsText;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.autopilot.Autopilot;
+import dev.attune.services.autopilot.AutopilotProvider;
+import dev.attune.services.autopilot.Decisions;
+import dev.attune.services.autopilot.InstanceMetricSink;
+import dev.attune.services.autopilot.PrometheusServer;
+import dev.attune.services.autopilot.Proposals;
 import dev.attune.services.concurrent.Futures;
-import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.policies.InstanceReader;
-import dev.attune.services.policies.PolicyTexts;
-import dev.attune.services.publish.FileServices;
-import dev.attune.services.rollouts.RolloutNode;
+import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.RolloutParts;
-import dev.attune.transport.PeerTransport;
-import dev.attune.tuning.signal.Steps;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 
 /** Wires metric ingestion and its two consumers: guarded rollouts and tuning. */
 final class AutopilotWiring implements Autopilot {
-private final AutopilotProvider.Host host;
-private final AutopilotProvider.Sources sources;
-private final Clock clock;
-private final KeyspaceClient reads;
-private final SignalNode signals;
-private final SignalService access;
-private final Guards guards;
-private final RolloutTimes rolloutTimes;
-private final PrometheusClient prometheus = new PrometheusClient();
-private final AlertService alerts;
+    private final AutopilotProvider.Host host;
+    private final AutopilotProvider.Sources sources;
+    private final Clock clock;
+    private final KeyspaceClient reads;
+    private final SignalNode signals;
+    private final SignalService access;
+    private final Guards guards;
+    private final RolloutTimes rolloutTimes;
+    private final PrometheusClient prometheus = new PrometheusClient();
+    private final AlertService alerts;
 
-AutopilotWiring(AutopilotProvider.Host host, AutopilotProvider.Sources sources) {
-this.host = host;
-this.sources = sources;
-this.clock = host.clock();
-this.reads = new KeyspaceClient(sources.keyspace());
-this.alerts = new AlertService(reads, clock);
-this.rolloutTimes = new RolloutTimes(host.steps());
-this.guards = new Guards(reads::compatibilityLevel);
-this.signals = new SignalNode(new SignalNode.Dependencies(
-sources.keyspace(), sources.directory(), host.peers(), host.workers(), host.timer(), host.status(), clock, host.steps(), host.memory()));
-this.access = new SignalService(signals, reads, new Audit(clock));
-}
+    AutopilotWiring(AutopilotProvider.Host host, AutopilotProvider.Sources sources) {
+        this.host = host;
+        this.sources = sources;
+        this.clock = host.clock();
+        this.reads = new KeyspaceClient(sources.keyspace());
+        this.alerts = new AlertService(reads, clock);
+        this.rolloutTimes = new RolloutTimes(host.steps());
+        this.guards = new Guards(reads::compatibilityLevel);
+        this.signals = new SignalNode(new SignalNode.Dependencies(
+                sources.keyspace(),
+                sources.directory(),
+                host.peers(),
+                host.workers(),
+                host.timer(),
+                host.status(),
+                clock,
+                host.steps(),
+                host.memory()));
+        this.access = new SignalService(signals, reads, new Audit(clock));
+    }
 
-@Override
-public GuardCheck guardCheck() {
-return new ExternalGuardCheck(guards, prometheus, alerts, sources.instances(), reads::compatibilityLevel, new WarmUp(signals, guards, rolloutTimes, clock));
-}
+    @Override
+    public GuardCheck guardCheck() {
+        return new ExternalGuardCheck(
+                guards,
+                prometheus,
+                alerts,
+                sources.instances(),
+                reads::compatibilityLevel,
+                new WarmUp(signals, guards, rolloutTimes, clock));
+    }
 
-@Override
-public InstanceMetricSink metricSink() {
-return new SessionSignalSink(access);
-}
+    @Override
+    public InstanceMetricSink metricSink() {
+        return new SessionSignalSink(access);
+    }
 
-@Override
-public void usePrometheus(Map<String, PrometheusServer> servers) {
-prometheus.configure(servers);
-}
+    @Override
+    public void usePrometheus(Map<String, PrometheusServer> servers) {
+        prometheus.configure(servers);
+    }
 
-@Override
-public Engine createEngine(RolloutParts rollouts) {
-TuningWiring tuning = new TuningWiring(new TuningWiring.Dependencies(
-sources.keyspace(), sources.files(), sources.policies(), sources.instances(), rollouts.service(), new Audit(clock),
-new LeaderSignals(signals.signals(), clock), host.status(), clock));
-return new Engine() {
-@Override
-public Proposals proposals() {
-return tuning.proposals();
-}
+    @Override
+    public Engine createEngine(RolloutParts rollouts) {
+        TuningWiring tuning = new TuningWiring(new TuningWiring.Dependencies(
+                sources.keyspace(),
+                sources.files(),
+                sources.policies(),
+                sources.instances(),
+                rollouts.service(),
+                new Audit(clock),
+                new LeaderSignals(signals.signals(), clock),
+                host.status(),
+                clock));
+        return new Engine() {
+            @Override
+            public Proposals proposals() {
+                return tuning.proposals();
+            }
 
-@Override
-public Decisions decisions() {
-return tuning.decisions();
-}
+            @Override
+            public Decisions decisions() {
+                return tuning.decisions();
+            }
 
-@Override
-public void start(RouteTable table, LeaderScheduler leader) {
-startIngestion(table, leader);
-startCanaryAnalysis(rollouts, leader);
-tuning.mount(table);
-leader.every(1, "tuning", tuning::turn);
-}
+            @Override
+            public void start(RouteTable table, LeaderScheduler leader) {
+                startIngestion(table, leader);
+                startCanaryAnalysis(rollouts, leader);
+                tuning.mount(table);
+                leader.every(1, "tuning", tuning::turn);
+            }
 
-@Override
-public void writeMetrics(MetricsText out) {
-tuning.meters().writeTo(out);
-}
-};
-}
+            @Override
+            public void writeMetrics(MetricsText out) {
+                tuning.meters().writeTo(out);
+            }
+        };
+    }
 
-private void startIngestion(RouteTable table, LeaderScheduler leader) {
-new SignalRoutes(access).mount(table);
-new SignalSettingsRoutes(access).mount(table);
-new OtlpRoutes(access, host.memory()).mount(table);
-new LogLineRoutes(access).mount(table);
-new AlertRoutes(alerts).mount(table);
-signals.start();
-ExternalQueryPoller poller = new ExternalQueryPoller(signals.signals(), prometheus, alerts, host.workers(), clock, host.memory().requests());
-leader.every(1, "external-queries", () -> Futures.await(poller.pollDue()));
-new Scraper(signals, () -> host.status().get().isLeader(), Duration.ofMillis(host.steps().millis()), host.memory().requests()).start(host.timer());
-}
+    private void startIngestion(RouteTable table, LeaderScheduler leader) {
+        new SignalRoutes(access).mount(table);
+        new SignalSettingsRoutes(access).mount(table);
+        new OtlpRoutes(access, host.memory()).mount(table);
+        new LogLineRoutes(access).mount(table);
+        new AlertRoutes(alerts).mount(table);
+        signals.start();
+        ExternalQueryPoller poller = new ExternalQueryPoller(
+                signals.signals(),
+                prometheus,
+                alerts,
+                host.workers(),
+                clock,
+                host.memory().requests());
+        leader.every(1, "external-queries", () -> Futures.await(poller.pollDue()));
+        new Scraper(
+                        signals,
+                        () -> host.status().get().isLeader(),
+                        Duration.ofMillis(host.steps().millis()),
+                        host.memory().requests())
+                .start(host.timer());
+    }
 
-private void startCanaryAnalysis(RolloutParts rollouts, LeaderScheduler leader) {
-CanaryAnalyzer.Dependencies dependencies = new CanaryAnalyzer.Dependencies(reads, signals.signals(), rollouts::active, host.workers(), clock);
-CanaryAnalyzer analyzer = new CanaryAnalyzer(dependencies, guards, rolloutTimes);
-leader.every(1, "canary-analysis", () -> Futures.await(analyzer.look()));
-}
+    private void startCanaryAnalysis(RolloutParts rollouts, LeaderScheduler leader) {
+        CanaryAnalyzer.Dependencies dependencies =
+                new CanaryAnalyzer.Dependencies(reads, signals.signals(), rollouts::active, host.workers(), clock);
+        CanaryAnalyzer analyzer = new CanaryAnalyzer(dependencies, guards, rolloutTimes);
+        leader.every(1, "canary-analysis", () -> Futures.await(analyzer.look()));
+    }
 }

@@ -1,12 +1,12 @@
 package dev.attune.autopilot.wiring;
 
-import dev.attune.services.autopilot.AutopilotProvider;
 import dev.attune.services.autopilot.Autopilot;
+import dev.attune.services.autopilot.AutopilotProvider;
 
 /** The entry point of this module. */
 public final class DefaultAutopilotProvider implements AutopilotProvider {
-@Override
-public Autopilot create(Host host, Sources sources) {
-return new AutopilotWiring(host, sources);
-}
+    @Override
+    public Autopilot create(Host host, Sources sources) {
+        return new AutopilotWiring(host, sources);
+    }
 }

@@ -2,11 +2,11 @@ package dev.attune.autopilot.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.services.autopilot.PrometheusServer;
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.access.Verb;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.services.auth.ServiceMatrix;
+import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.tuning.signal.ExternalQuery;

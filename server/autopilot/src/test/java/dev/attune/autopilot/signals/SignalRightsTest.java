@@ -2,8 +2,6 @@ package dev.attune.autopilot.signals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.services.autopilot.PeerChannel;
-import java.util.function.Function;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.consensus.LogStatus;
@@ -13,10 +11,10 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
+import dev.attune.services.autopilot.PeerChannel;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
-import dev.attune.transport.PeerTransport;
 import dev.attune.tuning.signal.Steps;
 import java.time.Clock;
 import java.time.Duration;
@@ -30,7 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -109,12 +107,12 @@ final class SignalRightsTest {
 
     /** Without other members. */
     private static final class Unconnected implements PeerChannel {
-@Override
-public CompletableFuture<byte[]> call(MemberId node, byte[] request, Duration timeout) {
-return CompletableFuture.failedFuture(new IllegalStateException("call to " + node));
-}
+        @Override
+        public CompletableFuture<byte[]> call(MemberId node, byte[] request, Duration timeout) {
+            return CompletableFuture.failedFuture(new IllegalStateException("call to " + node));
+        }
 
-@Override
-public void serve(Function<byte[], CompletableFuture<byte[]>> handler) {}
-}
+        @Override
+        public void serve(Function<byte[], CompletableFuture<byte[]>> handler) {}
+    }
 }

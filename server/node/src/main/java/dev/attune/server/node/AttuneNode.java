@@ -1,10 +1,5 @@
 package dev.attune.server.node;
 
-import dev.attune.services.autopilot.AutopilotProvider;
-import dev.attune.services.autopilot.Autopilot;
-import dev.attune.autopilot.prometheus.PrometheusClient;
-import dev.attune.services.autopilot.PrometheusServer;
-import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
@@ -48,6 +43,9 @@ import dev.attune.server.session.SessionServices;
 import dev.attune.server.state.FullDiskMonitor;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.AccessKeys;
+import dev.attune.services.autopilot.Autopilot;
+import dev.attune.services.autopilot.AutopilotProvider;
+import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
@@ -134,7 +132,7 @@ public final class AttuneNode implements AutoCloseable {
     private final ClusterBootstrap bootstrap;
     private final CertificateReloader renewal;
     private final FacadeListeners facades;
-private final Autopilot autopilot;
+    private final Autopilot autopilot;
     private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
     private volatile Optional<BackupSchedule> backups = Optional.empty();
     // A joining node serves no clients until it has asked for the encryption keys.
@@ -188,8 +186,8 @@ private final Autopilot autopilot;
         startClientGate(streams);
         RouteTable table = new RouteTable();
         Mounted mounted = mount(table, streams, secrets);
-autopilot = mounted.autopilot();
-facades = new FacadeListeners(mounted.services(), requests, core.threads());
+        autopilot = mounted.autopilot();
+        facades = new FacadeListeners(mounted.services(), requests, core.threads());
         listener = new HttpListener(vertx, table, access.tokens(), streams, requests);
         bootstrap = new ClusterBootstrap(core.keyspace(), data.tokenFile(), options.administratorToken(), clock);
         try {
@@ -291,9 +289,9 @@ facades = new FacadeListeners(mounted.services(), requests, core.threads());
     }
 
     /** The parts that the node still needs after it has mounted their routes. */
-private record Mounted(Services services, Autopilot autopilot) {}
+    private record Mounted(Services services, Autopilot autopilot) {}
 
-private Mounted mount(RouteTable table, LiveStreams streams, Secrets secrets) {
+    private Mounted mount(RouteTable table, LiveStreams streams, Secrets secrets) {
         Audit audit = new Audit(clock);
         KeyService keys = keys(table, streams, audit);
         AccessKeys signing = access.mount(table, secrets, audit);
@@ -321,13 +319,14 @@ private Mounted mount(RouteTable table, LiveStreams streams, Secrets secrets) {
         HistoryCompactor history = new HistoryCompactor(core.keyspace(), core::compactedRevision, audit, clock);
         new HistoryRoutes(history).mount(table);
         leader.every(60, "history-compaction", history::trim);
-        Autopilot autopilot = createAutopilot(new AutopilotProvider.Sources(core.keyspace(), files, policies, directory, connected));
-RolloutParts rollouts = services.createRollouts(directory, autopilot.guardCheck());
-Autopilot.Engine tuning = autopilot.createEngine(rollouts);
-ChangeService changes = services.mount(table, leader, directory, rollouts, tuning);
+        Autopilot autopilot =
+                createAutopilot(new AutopilotProvider.Sources(core.keyspace(), files, policies, directory, connected));
+        RolloutParts rollouts = services.createRollouts(directory, autopilot.guardCheck());
+        Autopilot.Engine tuning = autopilot.createEngine(rollouts);
+        ChangeService changes = services.mount(table, leader, directory, rollouts, tuning);
         rollouts.mount(table);
         tuning.start(table, leader::every);
-leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);
+        leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);
         requests.addWorkers(
                 core.threads().requests()::countWorking, core.threads().requests()::countQueued);
         Voters voters = instanceWiring.voters().inFrontOf(rollouts.voters());
@@ -336,7 +335,6 @@ leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);
                         data,
                         streams,
                         rollouts.meters(),
-                        
                         requests,
                         syncs,
                         instances,
@@ -385,15 +383,22 @@ leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);
                 changes,
                 settings,
                 subscriptions,
-                instances, host);
-return new Mounted(shared, autopilot);
-}
+                instances,
+                host);
+        return new Mounted(shared, autopilot);
+    }
 
-private Autopilot createAutopilot(AutopilotProvider.Sources sources) {
-AutopilotProvider.Host host = new AutopilotProvider.Host(
-core.threads().workers(), core.threads().timer(), core::status, new AutopilotChannel(transport), core.host().memory(), clock, metricStep);
-return autopilotProvider.create(host, sources);
-}
+    private Autopilot createAutopilot(AutopilotProvider.Sources sources) {
+        AutopilotProvider.Host host = new AutopilotProvider.Host(
+                core.threads().workers(),
+                core.threads().timer(),
+                core::status,
+                new AutopilotChannel(transport),
+                core.host().memory(),
+                clock,
+                metricStep);
+        return autopilotProvider.create(host, sources);
+    }
 
     /** Mounts the raw keys, over REST and gRPC. */
     private KeyService keys(RouteTable table, LiveStreams streams, Audit audit) {

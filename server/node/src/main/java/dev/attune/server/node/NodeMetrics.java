@@ -1,6 +1,5 @@
 package dev.attune.server.node;
 
-import dev.attune.autopilot.tuning.engine.TuningMetrics;
 import dev.attune.consensus.LogStatus;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.RouteTable;
@@ -39,7 +38,6 @@ record NodeMetrics(
         DataDirectory data,
         LiveStreams streams,
         RolloutMetrics rollouts,
-        
         RequestMetrics requests,
         Histogram syncs,
         Instances instances,
@@ -71,7 +69,7 @@ record NodeMetrics(
         rollouts(out);
         notifications.write(out);
         keyStatuses(out);
-        
+
         others.forEach(each -> each.accept(out));
         return out.toString();
     }

@@ -1,9 +1,5 @@
 package dev.attune.server.node;
 
-import dev.attune.services.rollouts.RolloutNode;
-import dev.attune.services.rollouts.GuardCheck;
-import dev.attune.services.autopilot.Autopilot;
-import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.http.RouteTable;
 import dev.attune.server.api.AuditRoutes;
 import dev.attune.server.api.ClusterRoutes;
@@ -15,6 +11,7 @@ import dev.attune.services.apply.ApplyService;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditLog;
 import dev.attune.services.audit.AuditTrail;
+import dev.attune.services.autopilot.Autopilot;
 import dev.attune.services.bulk.BulkFileRoutes;
 import dev.attune.services.bulk.BulkFileService;
 import dev.attune.services.catalog.CatalogRoutes;
@@ -49,7 +46,9 @@ import dev.attune.services.publish.CanaryRoutes;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishRoutes;
 import dev.attune.services.retention.ReleaseRetention;
+import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.ParticipantRoutes;
+import dev.attune.services.rollouts.RolloutNode;
 import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.rollouts.Voters;
 import dev.attune.services.secrets.SecretReadLog;
@@ -96,12 +95,17 @@ final class ServiceWiring {
     }
 
     RolloutParts createRollouts(InstanceDirectory instances, GuardCheck guards) {
-RolloutNode.Dependencies dependencies = new RolloutNode.Dependencies(
-core.keyspace(), core.threads().background(), core.threads().timer(), () -> core.status().isLeader(), clock, core.host().memory());
-return new RolloutParts(dependencies, fileServices.pipeline(), files, instances, audit, guards);
-}
+        RolloutNode.Dependencies dependencies = new RolloutNode.Dependencies(
+                core.keyspace(),
+                core.threads().background(),
+                core.threads().timer(),
+                () -> core.status().isLeader(),
+                clock,
+                core.host().memory());
+        return new RolloutParts(dependencies, fileServices.pipeline(), files, instances, audit, guards);
+    }
 
-/** Mounts the routes of the services and workflows. Returns the service for changes, which the compatibility APIs share. */
+    /** Mounts the routes of the services and workflows. Returns the service for changes, which the compatibility APIs share. */
     ChangeService mount(
             RouteTable table,
             LeaderTasks leader,

@@ -1,10 +1,6 @@
 package dev.attune.server.session;
 
 import dev.attune.access.Principal;
-import dev.attune.autopilot.signals.IngestResult;
-import dev.attune.autopilot.signals.SignalBatch;
-import dev.attune.autopilot.signals.SignalOrigin;
-import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.WorkerPool;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
@@ -41,9 +37,7 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.internal.http.WebSocketInternal;
-import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -490,9 +484,9 @@ final class ServerSession implements ClientFrame.Handler {
     public void measured(ClientFrame.Measured frame) {
         SessionInstance one = present.get(frame.id());
         if (one != null) services.fleet().metrics().accept(principal, one.spec(), frame);
-}
+    }
 
-private void open(long id, long credit, Consumer<Feed> start) {
+    private void open(long id, long credit, Consumer<Feed> start) {
         Feed feed = new Feed(id, credit, outbox, () -> {
             feeds.remove(id);
             removeInstance(id);

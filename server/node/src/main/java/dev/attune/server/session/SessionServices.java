@@ -1,12 +1,11 @@
 package dev.attune.server.session;
 
-import dev.attune.services.autopilot.InstanceMetricSink;
 import dev.attune.access.Principal;
-import dev.attune.autopilot.signals.Intake;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.NodeLoad;
 import dev.attune.model.session.ServerFrame;
+import dev.attune.services.autopilot.InstanceMetricSink;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.keys.KeyService;
 import dev.attune.services.publish.FileServices;
@@ -62,7 +61,7 @@ public record SessionServices(
             Supplier<Optional<String>> otherLeader, Supplier<List<NodeLoad>> nodes, LongSupplier staleMillis) {}
 
     /** The receivers of what instances report through their sessions. */
-public record Fleet(
+    public record Fleet(
             InstanceRegistry instances,
             Voters voters,
             InstanceMetricSink metrics,

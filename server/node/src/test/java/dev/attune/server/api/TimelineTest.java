@@ -138,6 +138,30 @@ final class TimelineTest extends SharedNodeFixture {
                 .isEqualTo(2);
     }
 
+    @Test
+    void history_showsOnlyValuesThatWereCurrent() throws Exception {
+        String file = "past/apps/orders/files/a.yaml";
+        step("PUT", file, "v: 1");
+        step("PUT", file, "v: 2");
+        step("PUT", file + "/gray/canary", "{\"text\": \"v: 99\", \"percent\": 0}");
+        step(
+                "POST",
+                "past/rollouts",
+                "{\"strategy\": \"progressive\", \"stages\": [{\"count\": 1, \"seconds\": 3600}], \"files\":"
+                        + " [{\"application\": \"orders\", \"file\": \"a.yaml\", \"text\": \"v: 64\"}]}");
+        step("POST", "past/rollouts/1/abort", "");
+        step("GET", "past/rollouts/1?wait=30", "");
+
+        assertThat(listValues("past")).containsExactly("NORMAL 1", "NORMAL 2", "GRAY ", "ABORTED ");
+        assertThat(callEnvs("GET", file + "/releases", "").findValuesAsText("outcome"))
+                .containsExactly("aborted", "gray", "released", "released");
+        assertThat(callEnvs("GET", "past/apps/orders/timeline", "").findValuesAsText("outcome"))
+                .containsExactlyInAnyOrder("aborted", "gray", "released", "released");
+
+        step("POST", file + "/gray/canary/promote", "");
+        assertThat(listValues("past")).containsExactly("NORMAL 1", "NORMAL 2", "ABORTED ", "NORMAL 99");
+    }
+
     /** Sends a request, and lets its millisecond pass so that the order of events is defined. */
     private void step(String method, String path, String body) throws Exception {
         callEnvs(method, path, body);

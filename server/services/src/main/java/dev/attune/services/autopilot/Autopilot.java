@@ -1,40 +1,40 @@
 package dev.attune.services.autopilot;
 
-import java.util.Map;
-import dev.attune.http.metrics.MetricsText;
 import dev.attune.http.RouteTable;
-import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.http.metrics.MetricsText;
 import dev.attune.services.rollouts.GuardCheck;
+import dev.attune.services.rollouts.RolloutParts;
+import java.util.Map;
 
 /** Metric ingestion, canary analysis and tuning on one node. The thread that starts the node calls these methods. */
 public interface Autopilot {
-/** Returns the check that a rollout's guards must pass before it starts. */
-GuardCheck guardCheck();
+    /** Returns the check that a rollout's guards must pass before it starts. */
+    GuardCheck guardCheck();
 
-InstanceMetricSink metricSink();
+    InstanceMetricSink metricSink();
 
-/** Sets the servers that run the PromQL of guards and policies, by environment. */
-void usePrometheus(Map<String, PrometheusServer> servers);
+    /** Sets the servers that run the PromQL of guards and policies, by environment. */
+    void usePrometheus(Map<String, PrometheusServer> servers);
 
-/** Creates the part that depends on the node's rollouts, which in turn need {@link #guardCheck}. Call this once. */
-Engine createEngine(RolloutParts rollouts);
+    /** Creates the part that depends on the node's rollouts, which in turn need {@link #guardCheck}. Call this once. */
+    Engine createEngine(RolloutParts rollouts);
 
-/** Evaluates the guards of rollouts, and runs the tuning policies. Thread-safe. */
-interface Engine {
-Proposals proposals();
+    /** Evaluates the guards of rollouts, and runs the tuning policies. Thread-safe. */
+    interface Engine {
+        Proposals proposals();
 
-Decisions decisions();
+        Decisions decisions();
 
-/** Mounts all routes of the autopilot, and starts its background work. Call this once. */
-void start(RouteTable table, LeaderScheduler leader);
+        /** Mounts all routes of the autopilot, and starts its background work. Call this once. */
+        void start(RouteTable table, LeaderScheduler leader);
 
-void writeMetrics(MetricsText out);
-}
+        void writeMetrics(MetricsText out);
+    }
 
-/** Runs periodic tasks while the node is the leader. */
-@FunctionalInterface
-interface LeaderScheduler {
-/** Schedules a task, which may block. Two runs of one task never overlap. */
-void every(long seconds, String name, Runnable task);
-}
+    /** Runs periodic tasks while the node is the leader. */
+    @FunctionalInterface
+    interface LeaderScheduler {
+        /** Schedules a task, which may block. Two runs of one task never overlap. */
+        void every(long seconds, String name, Runnable task);
+    }
 }

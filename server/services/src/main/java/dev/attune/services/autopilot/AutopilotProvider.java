@@ -1,41 +1,53 @@
 package dev.attune.services.autopilot;
 
-import java.util.function.Supplier;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Executor;
-import java.util.ServiceLoader;
-import java.time.Clock;
-import dev.attune.tuning.signal.Steps;
-import dev.attune.http.memory.MemoryBudget;
 import dev.attune.consensus.LogStatus;
-import dev.attune.services.policies.InstanceReader;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.FileServices;
-import dev.attune.services.keyspace.Keyspace;
+import dev.attune.tuning.signal.Steps;
+import java.time.Clock;
+import java.util.ServiceLoader;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 
 /** Creates the {@link Autopilot} of a node. The implementation is listed in {@code META-INF/services}. */
 public interface AutopilotProvider {
-/** Returns the provider on the class path. A node does not start without one, because stored policies would have no effect. */
-static AutopilotProvider load() {
-return ServiceLoader.load(AutopilotProvider.class, AutopilotProvider.class.getClassLoader())
-.findFirst()
-.orElseThrow(() -> new IllegalStateException("attune-autopilot is not on the class path"));
-}
+    /** Returns the provider on the class path. A node does not start without one, because stored policies would have no effect. */
+    static AutopilotProvider load() {
+        return ServiceLoader.load(AutopilotProvider.class, AutopilotProvider.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("attune-autopilot is not on the class path"));
+    }
 
-/** Called once for each node, by the thread that starts it. */
-Autopilot create(Host host, Sources sources);
+    /** Called once for each node, by the thread that starts it. */
+    Autopilot create(Host host, Sources sources);
 
-/**
- * The node that runs the autopilot.
- *
- * @param workers runs computations that do not block
- * @param timer runs short tasks that do not block
- * @param status returns the node's view of the log
- * @param steps the intervals in which metrics are aggregated
- */
-record Host(Executor workers, ScheduledExecutorService timer, Supplier<LogStatus> status, PeerChannel peers, MemoryBudget memory, Clock clock, Steps steps) {}
+    /**
+     * The node that runs the autopilot.
+     *
+     * @param workers runs computations that do not block
+     * @param timer runs short tasks that do not block
+     * @param status returns the node's view of the log
+     * @param steps the intervals in which metrics are aggregated
+     */
+    record Host(
+            Executor workers,
+            ScheduledExecutorService timer,
+            Supplier<LogStatus> status,
+            PeerChannel peers,
+            MemoryBudget memory,
+            Clock clock,
+            Steps steps) {}
 
-/** The data that the autopilot reads and writes. */
-record Sources(Keyspace keyspace, FileServices files, PolicyTexts policies, InstanceDirectory directory, InstanceReader instances) {}
+    /** The data that the autopilot reads and writes. */
+    record Sources(
+            Keyspace keyspace,
+            FileServices files,
+            PolicyTexts policies,
+            InstanceDirectory directory,
+            InstanceReader instances) {}
 }

@@ -12,9 +12,9 @@ import java.util.Map;
  */
 public record PrometheusServer(URI url, Map<String, String> headers) {
     /** The key of the server for environments that have none of their own. */
-public static final String ANY_ENVIRONMENT = "";
+    public static final String ANY_ENVIRONMENT = "";
 
-public PrometheusServer {
+    public PrometheusServer {
         headers = Map.copyOf(headers);
         if (url.getRawUserInfo() != null)
             throw new IllegalArgumentException(

@@ -1,6 +1,5 @@
 package dev.attune.services.overview;
 
-import dev.attune.services.autopilot.Proposals;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.api.tuning.PolicyInfo;
@@ -10,6 +9,7 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.autopilot.Proposals;
 import dev.attune.services.changes.ChangeListLimit;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.cluster.ClusterStatus;

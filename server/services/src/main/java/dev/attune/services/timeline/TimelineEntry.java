@@ -1,9 +1,9 @@
 package dev.attune.services.timeline;
 
-import dev.attune.services.outcomes.HistoryGap;
-import dev.attune.services.autopilot.Decided;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.autopilot.Decided;
+import dev.attune.services.outcomes.HistoryGap;
 import java.util.List;
 
 /**
@@ -29,7 +29,8 @@ public record TimelineEntry(
         String outcome) {
     /** Returns the entry for the missing release that this entry replaced. */
     TimelineEntry toGap() {
-        return new TimelineEntry(atMillis, file, HistoryGap.KIND, "", HistoryGap.describe(replaced), 0, 0, List.of(), Origin.NONE, "");
+        return new TimelineEntry(
+                atMillis, file, HistoryGap.KIND, "", HistoryGap.describe(replaced), 0, 0, List.of(), Origin.NONE, "");
     }
 
     /**

@@ -1,7 +1,5 @@
 package dev.attune.services.timeline;
 
-import dev.attune.services.autopilot.Decided;
-import dev.attune.services.autopilot.Decisions;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.change.Change;
@@ -15,6 +13,8 @@ import dev.attune.model.config.Release;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.autopilot.Decided;
+import dev.attune.services.autopilot.Decisions;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.files.FileListing;
 import dev.attune.services.files.FileService;

@@ -3,11 +3,8 @@ package dev.attune.services.auth;
 import dev.attune.access.Permission;
 import dev.attune.access.Role;
 import dev.attune.access.Verb;
-import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.events.Notice;
 import dev.attune.api.notify.ChannelRequest;
-import dev.attune.api.promotion.PromoteRequest;
-import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.config.audit.AuditSettings;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.Format;
@@ -17,7 +14,6 @@ import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -34,12 +30,9 @@ import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.services.apply.ApplyService;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditLog;
 import dev.attune.services.audit.AuditTrail;
-import dev.attune.services.bulk.BulkFileService;
-import dev.attune.services.catalog.CatalogService;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.cluster.ClusterOperations;
 import dev.attune.services.cluster.ClusterService;
@@ -47,7 +40,6 @@ import dev.attune.services.cluster.DrainService;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.RebalanceService;
 import dev.attune.services.cluster.RestoreService;
-import dev.attune.services.drafts.DraftService;
 import dev.attune.services.events.Notices;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
@@ -67,30 +59,21 @@ import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.services.level.LevelService;
 import dev.attune.services.notify.NotificationService;
 import dev.attune.services.notify.delivery.NotificationSender;
-import dev.attune.services.overview.AbandonedReleases;
-import dev.attune.services.overview.OverviewService;
 import dev.attune.services.pipeline.FileEdit;
-import dev.attune.services.promotion.PromotionScope;
-import dev.attune.services.promotion.PromotionService;
 import dev.attune.services.publish.CanaryService;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishService;
 import dev.attune.services.publish.WriteOptions;
-import dev.attune.services.retention.ReleaseRetention;
 import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.RestartService;
 import dev.attune.services.rollouts.RolloutNode;
 import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.rollouts.RolloutRequest;
 import dev.attune.services.rollouts.RolloutService;
-import dev.attune.services.search.FileSearch;
-import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.subscribe.SharedSubscriptions;
 import dev.attune.services.subscribe.SubscriptionService;
-import dev.attune.services.timeline.TimelineService;
-import dev.attune.services.transfer.EnvironmentExporter;
 import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSpec;
 import java.lang.reflect.Proxy;
@@ -165,18 +148,12 @@ final class ServicesTest {
                 PeopleService.class,
                 TrustService.class,
                 Notices.class,
-                OverviewService.class,
                 RestartService.class,
                 StartFailureService.class,
-                TimelineService.class,
                 KeyService.class,
-                ApplyService.class,
-                CatalogService.class,
                 FileService.class,
                 PublishService.class,
                 CanaryService.class,
-                DraftService.class,
-                PromotionService.class,
                 SettingsService.class,
                 SubscriptionService.class,
                 InstanceService.class,
@@ -188,7 +165,6 @@ final class ServicesTest {
                 DrainService.class,
                 LevelService.class,
                 RolloutService.class,
-                BulkFileService.class,
                 TokenService.class,
                 AccessKeys.class,
                 GroupService.class,
@@ -218,29 +194,6 @@ final class ServicesTest {
                 ServiceMatrix.run(by -> service.removeChannel(by, "prod", "a")));
         matrix.row("NotificationService.sendTest/3", admin, by -> service.sendTest(by, "prod", "a"));
         matrix.row("NotificationService.listDeliveries/2", admin, by -> service.listDeliveries(by, "prod"));
-    }
-
-    private void promotions(FileServices files, SettingsService settings, ChangeService changes) {
-        DraftRequest draft = new DraftRequest("a: 1", null, null, null);
-        matrix.row(
-                "DraftService.edit/3", Set.of(Verb.READ), by -> new DraftService(files.reader()).edit(by, FILE, draft));
-        matrix.row("FileService.findRejection/3", Set.of(Verb.READ), by -> files.reader()
-                .findRejection(by, FILE, 1));
-        var service = new PromotionService(
-                new KeyspaceClient(store), files, settings, changes, Secrets.none(), new Audit(Clock.systemUTC()));
-        PromotionScope scope = new PromotionScope("staging", "prod", "orders", "", "");
-        matrix.row("PromotionService.compare/2", Set.of(Verb.READ), by -> service.compare(by, scope));
-        var request =
-                new PromoteRequest("staging", "orders", null, null, null, null, null, null, null, null, null, null);
-        matrix.row("PromotionService.promote/3", Set.of(Verb.EDIT), by -> service.promote(by, "prod", request));
-    }
-
-    private void describeComparisons(TimelineService timeline) {
-        Reservation memory = MemoryBudget.ofHeap().responses().reservation();
-        matrix.row(
-                "TimelineService.of/6",
-                Set.of(Verb.READ),
-                by -> timeline.of(by, "prod", "orders", Long.MAX_VALUE, 10, memory));
     }
 
     private void describe() {
@@ -281,33 +234,10 @@ final class ServicesTest {
         ChangeService changes =
                 new ChangeService(reads, files.pipeline(), rollouts.service(), audit, Clock.systemUTC());
         ChangeRows.addTo(matrix, changes);
-        promotions(files, new SettingsService(reads, audit), changes);
-        ApplyAndCatalogRows.add(matrix, store, files, changes, audit);
-        OverviewService attention = new OverviewService(new OverviewService.Sources(
-                files.reader(),
-                new SettingsService(reads, audit),
-                changes,
-                rollouts.rollouts(),
-                fleet,
-                new AbandonedReleases(reads),
-                (by, environment) -> List.of(),
-                () -> {
-                    throw new AttuneException(ErrorCode.UNAVAILABLE, "There is no cluster here.");
-                }));
-        TimelineService timeline = new TimelineService(
-                files.reader(), changes, rollouts.rollouts(), (by, environment, application) -> List.of());
-        describeComparisons(timeline);
+        matrix.row("FileService.findRejection/3", Set.of(Verb.READ), by -> files.reader()
+                .findRejection(by, FILE, 1));
         matrix.row("FileService.summarize/2", Permission.KNOWN, by -> files.reader()
                 .summarize(by, "prod"));
-        matrix.row("OverviewService.of/1", Permission.KNOWN, attention::of);
-        ReleaseRetention retention = new ReleaseRetention(
-                reads, audit, Clock.systemUTC(), files.pipeline().rolloutIndex());
-        estate(new BulkFileService(
-                files.reader(),
-                new SettingsService(reads, audit),
-                Secrets.none(),
-                retention,
-                new SecretReadLog(reads, audit)));
         administration(
                 new TokenService(store, Clock.systemUTC()),
                 new AuditTrail(reads, audit),
@@ -462,23 +392,6 @@ final class ServicesTest {
         matrix.row("InstanceService.touched/2", Set.of(Verb.READ), by -> fleet.touched(by, FILE));
         matrix.row("InstanceService.outcome/3", Set.of(Verb.READ), by -> fleet.outcome(by, FILE, 1));
         matrix.row("InstanceService.unused/3", Set.of(Verb.READ), by -> fleet.unused(by, "prod", "orders"));
-    }
-
-    private void estate(BulkFileService estate) {
-        FileSearch.Criteria sought =
-                new FileSearch.Criteria("a", Optional.of("prod"), Optional.empty(), Optional.empty(), Optional.empty());
-        EnvironmentExporter.Criteria exported = new EnvironmentExporter.Criteria("prod", Optional.empty(), false);
-        ImportCheckRequest body = new ImportCheckRequest(null, List.of());
-        matrix.row("BulkFileService.search/2", Permission.KNOWN, by -> estate.search(by, sought));
-        matrix.row(
-                "BulkFileService.export/3",
-                Set.of(Verb.READ),
-                by -> estate.export(
-                        by, exported, MemoryBudget.ofHeap().responses().reservation()));
-        matrix.row("BulkFileService.checkImport/3", Set.of(Verb.EDIT), by -> estate.checkImport(by, "prod", body));
-        matrix.row("BulkFileService.purge/4", Set.of(Verb.ADMIN), by -> estate.purge(by, FILE, 1, ""));
-        matrix.row("BulkFileService.findExposed/2", Set.of(Verb.READ), by -> estate.findExposed(by, FILE));
-        matrix.row("BulkFileService.retain/2", Set.of(Verb.ADMIN), by -> estate.retain(by, "prod"));
     }
 
     private void administration(TokenService tokens, AuditTrail trail, HistoryCompactor history) {

@@ -2,7 +2,6 @@ package dev.attune.autopilot.tuning.api;
 
 import static dev.attune.api.ApiValues.time;
 
-import dev.attune.services.outcomes.HistoryGap;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.tuning.KeyTimeline;
@@ -20,9 +19,9 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.outcomes.HistoryGap;
 import dev.attune.services.outcomes.ReleaseOutcome;
 import dev.attune.services.secrets.Secrets;
-import dev.attune.services.timeline.TimelineEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -92,8 +91,7 @@ public final class KeyTimelineService {
                     && each.outcome() == ReleaseOutcome.State.RELEASED
                     && each.replaced() > numbers.first()
                     && !numbers.contains(each.replaced()))
-                lines.add(new Line(
-                        each.timeMillis(), HistoryGap.KIND, "", HistoryGap.describe(each.replaced()), 0));
+                lines.add(new Line(each.timeMillis(), HistoryGap.KIND, "", HistoryGap.describe(each.replaced()), 0));
             else if (before != null && Objects.equals(each.value(), before.value())) continue;
             if (each.outcome() != ReleaseOutcome.State.RELEASED) {
                 // An event without a value, so that the line of values follows what was current.

@@ -1,23 +1,26 @@
-package dev.attune.server.api;
+package dev.attune.services.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.access.Role;
 import dev.attune.http.Json;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditTrail;
+import dev.attune.services.auth.Callers;
+import dev.attune.services.keyspace.KeyspaceClient;
 import java.net.http.HttpResponse;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every way to give instances a new value, against every rule of an environment. */
-@Timeout(120)
-final class ReleaseGateTest extends SharedNodeFixture {
+final class ReleaseGateTest extends InMemoryServerFixture {
     private static final String APP = "/apps/orders";
     private static final String FILE = APP + "/files/app.yaml";
     private static final String ROLLOUT = "{\"files\": [{\"application\": \"orders\", \"file\": \"app.yaml\", %s}]}";
@@ -35,14 +38,7 @@ final class ReleaseGateTest extends SharedNodeFixture {
 
     private final AtomicInteger environments = new AtomicInteger();
 
-    private String publisher = "";
-
     private record Call(String method, String path, String body) {}
-
-    @BeforeAll
-    void start() throws Exception {
-        publisher = node.token("publisher");
-    }
 
     @Test
     void settingsOfANewFile_areProtectedWhileItsChangeIsSubmitted() throws Exception {
@@ -256,9 +252,7 @@ final class ReleaseGateTest extends SharedNodeFixture {
         send(env, new Call("POST", change + "/submit", ""));
 
         String approve = env + change + "/approve?digest=";
-        assertThat(node.call("POST", approve + reviewed, node.administrator(), "")
-                        .statusCode())
-                .isEqualTo(409);
+        assertThat(call("POST", approve + reviewed, "").statusCode()).isEqualTo(409);
         JsonNode edited = callOk("GET", env + change, "");
         assertThat(edited.path("approvers")).isEmpty();
         callOk("POST", approve + edited.path("digest").asText(), "");
@@ -311,30 +305,22 @@ final class ReleaseGateTest extends SharedNodeFixture {
     }
 
     private int approve(String env, String change) throws Exception {
-        return node.call("POST", env + change + "/approve", node.administrator(), "")
-                .statusCode();
+        return call("POST", env + change + "/approve", "").statusCode();
     }
 
     @Test
-    void history_showsOnlyValuesThatWereCurrent() throws Exception {
+    void rollback_toAnAbortedRelease_needsApproval_butNotToAPromotedOne() throws Exception {
         String env = prepare();
         String rollout = "{\"strategy\": \"progressive\", \"stages\": [{\"count\": 1, \"seconds\": 3600}], \"files\":"
                 + " [{\"application\": \"orders\", \"file\": \"app.yaml\", \"text\": \"size: 64\"}]}";
-
         callOk("POST", env + "/rollouts", rollout);
         callOk("POST", env + "/rollouts/1/abort", "");
-        callOk("GET", env + "/rollouts/1?wait=30", "");
-
+        assertThat(callOk("GET", env + "/rollouts/1?wait=30", "").path("ended").asBoolean())
+                .isTrue();
         assertThat(value(env)).isEqualTo("2");
-        assertThat(timeline(env)).containsExactly("NORMAL 1", "NORMAL 2", "GRAY ", "ABORTED ");
-        assertThat(callOk("GET", env + FILE + "/releases", "").findValuesAsText("outcome"))
-                .containsExactly("aborted", "gray", "released", "released");
-        assertThat(callOk("GET", env + APP + "/timeline", "").findValuesAsText("outcome"))
-                .containsExactlyInAnyOrder("aborted", "gray", "released", "released");
         assertThat(audit(env)).contains("file.rollout " + name(env) + "/orders/default/app.yaml release 4");
-
         callOk("POST", env + FILE + "/gray/canary/promote", "");
-        assertThat(timeline(env)).containsExactly("NORMAL 1", "NORMAL 2", "ABORTED ", "NORMAL 99");
+
         impose(env, "approved");
         assertThat(send(env, new Call("POST", FILE + "/rollback?to=4", "")).statusCode())
                 .isEqualTo(412);
@@ -343,22 +329,39 @@ final class ReleaseGateTest extends SharedNodeFixture {
         assertThat(value(env)).isEqualTo("99");
     }
 
-    private List<String> timeline(String env) throws Exception {
-        return callOk("GET", env + APP + "/tune/timeline?file=app.yaml&key=size", "")
-                .path("entries")
-                .valueStream()
-                .map(each ->
-                        each.path("what").asText() + " " + each.path("value").asText())
-                .toList();
+    @ParameterizedTest
+    @ValueSource(strings = {"approved", "frozen"})
+    void emergency_passesWithPermissionAndReason_andOthersCannotUndoIt(String rule) throws Exception {
+        String env = prepare();
+        impose(env, rule);
+        String emergency = FILE + "?emergency=true";
+
+        assertThat(send(env, new Call("PUT", emergency + "&message=outage", "size: 5"))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(call("PUT", env + emergency, "size: 5").body()).contains("needs a reason");
+        callOk("PUT", env + emergency + "&message=outage", "size: 5");
+        assertThat(audit(env)).contains("file.emergency " + name(env) + "/orders/default/app.yaml");
+
+        assertThat(send(env, new Call("POST", FILE + "/rollback?to=2", "")).body())
+                .contains("somebody else's rollback or emergency release", rule);
+        assertThat(value(env)).isEqualTo("5");
+        callOk("POST", env + FILE + "/rollback?to=2", "");
+        assertThat(value(env)).isEqualTo("2");
     }
 
-    private List<String> audit(String env) throws Exception {
-        return callOk("GET", "/api/v1/audit?target=" + name(env) + "/orders", "")
-                .path("records")
-                .valueStream()
-                .map(each ->
-                        each.path("action").asText() + " " + each.path("target").asText())
-                .toList();
+    private List<String> audit(String env) {
+        return new AuditTrail(new KeyspaceClient(keyspace), new Audit(Clock.systemUTC()))
+                        .list(
+                                Callers.administrator("ada"),
+                                new AuditTrail.Criteria("", name(env) + "/orders", 0, Long.MAX_VALUE),
+                                0,
+                                50)
+                        .links()
+                        .stream()
+                        .map(link ->
+                                link.record().action() + " " + link.record().target())
+                        .toList();
     }
 
     private static String name(String env) {
@@ -429,6 +432,6 @@ final class ReleaseGateTest extends SharedNodeFixture {
     }
 
     private HttpResponse<String> send(String env, Call call) throws Exception {
-        return node.call(call.method, env + call.path, publisher, call.body);
+        return callAs(Role.PUBLISHER, call.method, env + call.path, call.body);
     }
 }

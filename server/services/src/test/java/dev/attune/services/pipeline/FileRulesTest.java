@@ -1,4 +1,4 @@
-package dev.attune.server.api;
+package dev.attune.services.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 
 /** Which file an instance gets, and what is refused because others would lose something. */
-final class FileRulesTest extends SharedNodeFixture {
+final class FileRulesTest extends InMemoryServerFixture {
 
     @Test
     void overlayOfADataCentre_standsForTheDefaultFile() throws Exception {

@@ -38,6 +38,7 @@ final class CommandReference {
 
             `attune COMMAND --help` also shows an example. [Command line](../use/cli.md) covers addresses, tokens, exit codes
             and the options of `attune demo`. [Settings](settings.md#node-options) has the options of `attune server`.
+            Options that a command only names are under [common arguments](#common-arguments).
 
             """;
 
@@ -59,7 +60,7 @@ final class CommandReference {
     private static final int COMMON_OPTIONS_MAX = 2;
 
     private final StringBuilder markdown = new StringBuilder();
-    /** The items that several commands name in their usage. */
+    /** The items that several commands share. */
     private final Set<String> commonItems = new TreeSet<>();
     /** The items of the larger mixins that several commands share, by the heading of their section. */
     private final Map<String, Set<String>> sharedItems = new TreeMap<>();
@@ -140,18 +141,20 @@ final class CommandReference {
             } else if (!repeated || heading.isEmpty()) {
                 own.add(item(argument));
             } else if (siblings <= COMMON_OPTIONS_MAX) {
-                usage.append(" [").append(syntax(argument).get(0)).append(']');
+                links.add("`"
+                        + FormerNames.listPresentNames((OptionSpec) argument).get(0) + "`");
                 commonItems.add(item(argument));
             } else {
                 sharedItems
                         .computeIfAbsent(heading, unused -> new LinkedHashSet<>())
                         .add(item(argument));
                 String title = heading.toLowerCase(Locale.ROOT);
-                links.add("[" + title + "](#" + title.replace(' ', '-') + ")");
+                links.add("the [" + title + "](#" + title.replace(' ', '-') + ")");
             }
         }
+        if (arguments.stream().anyMatch(ArgSpec::isOption)) usage.append(" [OPTIONS]");
         markdown.append("\n**`" + usage + "`**<br>\n" + description);
-        if (!links.isEmpty()) markdown.append(" Takes the " + String.join(", ", links) + ".");
+        if (!links.isEmpty()) markdown.append(" Takes " + String.join(", ", links) + ".");
         markdown.append('\n');
         if (!own.isEmpty()) markdown.append('\n' + String.join("", own));
     }

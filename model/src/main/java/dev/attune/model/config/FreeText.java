@@ -15,7 +15,8 @@ public final class FreeText {
     // template variable.
     private static final Pattern SECRET = Pattern.compile("(?is)(?<!\\$)\\{secret}(?![}…]|\\p{Punct}{0,3}(?:\\s|$))"
             + "(?!(?<=/.{8})[/:?\"'])(?!(?<=\".{8})\"[,}\\]]).*");
-    private static final int MARK_LENGTH = "{secret}".length();
+    private static final String MARK = "{secret}";
+    private static final int MARK_LENGTH = MARK.length();
     // The bytes around a mark that decide whether a value follows it.
     private static final int CONTEXT_BYTES = 8;
 
@@ -50,7 +51,11 @@ public final class FreeText {
 
     /** Returns whether the text contains a secret marker that is directly followed by a value. */
     public static boolean hasSecret(String text) {
-        return text.indexOf('{') >= 0 && SECRET.matcher(text).find();
+        // A search by the pattern alone would start at every character of a large request.
+        for (int at = text.indexOf('{'); at >= 0; at = text.indexOf('{', at + 1))
+            if (text.regionMatches(true, at, MARK, 0, MARK_LENGTH))
+                return SECRET.matcher(text).find();
+        return false;
     }
 
     /**

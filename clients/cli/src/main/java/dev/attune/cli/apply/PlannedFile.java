@@ -1,5 +1,7 @@
 package dev.attune.cli.apply;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.FileDrift;
@@ -40,6 +42,28 @@ public record PlannedFile(Coordinate file, DesiredFile desired, FileDrift drift)
         return base64 == null
                 ? ""
                 : TextFile.shown(Bytes.wrap(Base64.getDecoder().decode(base64)));
+    }
+
+    /** Returns the words of a content that could name a file which it imports or refers to. This is much faster than parsing it. */
+    static Set<String> findNames(String text) {
+        Set<String> names = new LinkedHashSet<>();
+        if (!text.contains("import") && !text.contains("${")) return names;
+        int start = 0;
+        for (int end = 0; end <= text.length(); end++) {
+            if (end < text.length() && isInName(text.charAt(end))) continue;
+            if (end > start) {
+                String word = text.substring(start, end);
+                names.add(word);
+                // In a properties file, a colon can also separate the key from the name.
+                names.add(word.substring(word.indexOf(':') + 1));
+            }
+            start = end + 1;
+        }
+        return names;
+    }
+
+    private static boolean isInName(char c) {
+        return (c < 128 && Character.isLetterOrDigit(c)) || "._:/-".indexOf(c) >= 0;
     }
 
     /** Returns the approximate size of a file in a request. */

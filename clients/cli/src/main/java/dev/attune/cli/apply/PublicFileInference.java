@@ -26,9 +26,12 @@ final class PublicFileInference {
     private PublicFileInference() {}
 
     static void apply(List<PlannedFile> files, Collection<String> notes) {
+        Set<String> created = new HashSet<>();
+        for (PlannedFile each : files)
+            if (each.drift().kind() == DriftState.NEW) created.add(ImportedEnvironment.settingsKey(each.file()));
         Set<String> used = new HashSet<>();
         for (PlannedFile each : files)
-            findUsed(each)
+            findUsed(each, created)
                     .filter(name -> !name.startsWith(each.file().application() + "/"))
                     .forEach(used::add);
         files.replaceAll(each -> {
@@ -42,9 +45,12 @@ final class PublicFileInference {
         });
     }
 
-    private static Stream<String> findUsed(PlannedFile planned) {
+    private static Stream<String> findUsed(PlannedFile planned, Set<String> created) {
         String text = planned.text();
-        if (!text.contains("import") && !text.contains("${")) return Stream.empty();
+        Set<String> names = PlannedFile.findNames(text);
+        // An escape could hide a name.
+        boolean escapes = text.indexOf('\\') >= 0 || text.contains("&#");
+        if (names.isEmpty() || (!escapes && names.stream().noneMatch(created::contains))) return Stream.empty();
         String name = planned.file().file();
         Map<String, String> keys = Documents.findKeys(name, Format.of(name), Bytes.utf8(text), ParseLimits.DEFAULT)
                 .orElse(Map.of());

@@ -34,7 +34,6 @@ final class ReleaseOrder {
     // The largest request that the server accepts, less space for the message.
     private static final int CHANGE_REQUEST_BYTES = (8 << 20) - (32 << 10);
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:/-]+");
 
     /** In a series, the server checks a file against released schemas, and a policy against released files and policies. */
     private enum Tier {
@@ -70,11 +69,11 @@ final class ReleaseOrder {
             byApplication.getOrDefault(each.file().application(), Map.of()).forEach((tier, others) -> {
                 if (tier.compareTo(tier(each)) < 0) needs(each).addAll(others);
             });
-            for (PlannedFile named : findNamed(each, each.text()))
-                if (!named.isDeletion()) needs(each).add(named);
-            for (PlannedFile named : findNamed(
-                    each,
-                    each.text() + "\n" + Objects.requireNonNullElse(each.drift().before(), "")))
+            for (PlannedFile named : findNamed(each, each.text())) {
+                if (named.isDeletion()) needs(named).add(each);
+                else needs(each).add(named);
+            }
+            for (PlannedFile named : findNamed(each, Objects.requireNonNullElse(each.drift().before(), "")))
                 if (named.isDeletion()) needs(named).add(each);
         }
     }
@@ -92,15 +91,13 @@ final class ReleaseOrder {
     }
 
     private List<PlannedFile> findNamed(PlannedFile file, String text) {
-        if (!text.contains("import") && !text.contains("${")) return List.of();
-        return NAME.matcher(text)
-                .results()
-                .map(match -> match.group().replace("attune.import:", ""))
-                .distinct()
-                .flatMap(name -> Stream.of(name, file.file().application() + "/" + name))
-                .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
-                .filter(each -> !each.equals(file) && tier(each) == tier(file))
-                .toList();
+        List<PlannedFile> named = new ArrayList<>();
+        for (String name : PlannedFile.findNames(text)) {
+            named.addAll(byName.getOrDefault(name, List.of()));
+            named.addAll(byName.getOrDefault(file.file().application() + "/" + name, List.of()));
+        }
+        named.removeIf(each -> each.equals(file) || tier(each) != tier(file));
+        return named;
     }
 
     /** Returns the files that must be released before this file or together with it. */

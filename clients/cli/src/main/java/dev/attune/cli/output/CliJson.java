@@ -82,6 +82,7 @@ public final class CliJson {
 
     /** JSON asks to escape only characters below space; the other controls occur only in strings, so escape them there. */
     private static String escapeControls(String json) {
+        if (SafeText.of(json).equals(json)) return json;
         var escaped = new StringBuilder(json.length());
         for (int i = 0; i < json.length(); i++) {
             char c = json.charAt(i);

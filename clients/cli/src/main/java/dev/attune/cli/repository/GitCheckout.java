@@ -25,7 +25,12 @@ public final class GitCheckout {
         Path root = real;
         while (root != null && !Files.exists(root.resolve(".git"))) root = root.getParent();
         if (root == null) return Optional.empty();
-        String path = root.relativize(real).toString().replace('\\', '/');
+        return WorkTree.findCommit(root, root.relativize(real).toString().replace('\\', '/'));
+    }
+
+    /** A class of its own, so that a folder outside of a work tree does not load JGit and verify its signature. */
+    private static final class WorkTree {
+    static Optional<GitBranch.Commit> findCommit(Path root, String path) {
         try (Repository repository =
                 new FileRepositoryBuilder().setWorkTree(root.toFile()).build()) {
             ObjectId head = repository.resolve(Constants.HEAD);
@@ -44,4 +49,5 @@ public final class GitCheckout {
             return Optional.empty();
         }
     }
+}
 }

@@ -199,6 +199,11 @@ public final class Document {
         return limits;
     }
 
+    /** Returns the same content for another thread, without parsing it again. */
+    public Document copy() {
+        return new Document(this, suppliedSecrets);
+    }
+
     /** Returns the same content with these {@link #suppliedSecrets}. */
     public Document withSuppliedSecrets(Set<String> ciphertexts) {
         return ciphertexts.equals(suppliedSecrets) ? this : new Document(this, ciphertexts);

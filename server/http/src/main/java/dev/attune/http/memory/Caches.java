@@ -1,5 +1,7 @@
 package dev.attune.http.memory;
 
+import java.util.function.ToIntFunction;
+import java.time.Duration;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 
@@ -18,6 +20,22 @@ public final class Caches {
      */
     public static <K, V> Cache<K, V> createSoft(int entriesMax) {
         return configure(entriesMax).softValues().build();
+    }
+
+    /** Returns a cache like {@link #createSoft} for values whose size can be estimated, and that are needed for a minute at most. */
+    public static <K, V> Cache<K, V> createShortLived(long bytesMax, ToIntFunction<V> estimateBytes) {
+        return Caffeine.newBuilder()
+                .maximumWeight(bytesMax)
+                .<K, V>weigher((key, value) -> estimateBytes.applyAsInt(value))
+                .expireAfterAccess(Duration.ofMinutes(1))
+                .executor(Runnable::run)
+                .softValues()
+                .build();
+    }
+
+    /** Returns a cache like {@link #createSoft} that compares its keys by identity, and does not retain them. */
+    public static <K, V> Cache<K, V> createForInstances(int entriesMax) {
+        return configure(entriesMax).weakKeys().softValues().build();
     }
 
     private static Caffeine<Object, Object> configure(int entriesMax) {

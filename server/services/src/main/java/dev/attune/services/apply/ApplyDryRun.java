@@ -98,7 +98,8 @@ final class ApplyDryRun {
                 .map(PreparedFile::toItem)
                 .toList();
         Batch batch = new Batch(items, metadata, Clearance.FULL);
-        PlannedWrites checked = pipeline.prepareValidEdits(batch);
+        WritePipeline.CheckedBatch result = pipeline.prepareValidEdits(batch);
+        PlannedWrites checked = result.writes();
         List<PreparedFile> accepted = new ArrayList<>();
         for (PreparedFile each : files) {
             AttuneException failure = checked.failures().get(each.file());
@@ -119,11 +120,10 @@ final class ApplyDryRun {
             release(files.subList(half, files.size()));
             return;
         }
-        Optional<PolicyRollout> policy = pipeline.findPolicy(batch);
         Futures.await(keyspace.write(new Command.Mutate(null, txn)));
         valid.add(new ValidChange(
                 files.stream().map(each -> each.desired().path()).toList(),
-                policy.map(PolicyRollout::policy).orElse("")));
+                result.policy().map(PolicyRollout::policy).orElse("")));
     }
 
     private static boolean fits(List<PreparedFile> files, Operation.Txn txn) {

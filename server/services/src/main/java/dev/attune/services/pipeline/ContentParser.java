@@ -44,6 +44,8 @@ final class ContentParser {
     /** Parses a content and encrypts its marked secrets. */
     private Document encrypt(Coordinate file, Format format, Bytes content) {
         LIMITS.requireSize(content);
+        Document known = ParsedContents.find(file.file(), format, content);
+        if (known != null) return known;
         Document document = secrets.encrypt(file, format, content);
         LIMITS.requireSize(document.bytes());
         return document;

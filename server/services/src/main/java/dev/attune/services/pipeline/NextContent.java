@@ -18,10 +18,9 @@ record NextContent(
 
     /** Fails with {@code INVALID_ARGUMENT} or {@code TOO_LARGE}. */
     Document parse() {
-        return parsed != null
-                ? parsed
-                : ContentParser.LIMITS
-                        .read(file, format, bytes, NodeLimits.parsing())
-                        .withSuppliedSecrets(suppliedSecrets);
+        if (parsed != null) return parsed;
+        Document known = ParsedContents.find(file.file(), format, bytes);
+        return (known != null ? known : ContentParser.LIMITS.read(file, format, bytes, NodeLimits.parsing()))
+                .withSuppliedSecrets(suppliedSecrets);
     }
 }

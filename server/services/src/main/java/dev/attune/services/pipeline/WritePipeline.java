@@ -230,10 +230,20 @@ public final class WritePipeline {
         return transactions.run(view -> admit(view, batch).toWrites());
     }
 
+    /**
+     * The result of a dry run.
+     *
+     * @param policy the rollout policy that the batch must follow; empty too if an edit is invalid
+     */
+    public record CheckedBatch(PlannedWrites writes, Optional<PolicyRollout> policy) {}
+
     /** Works like {@link #prepare}, but reports every invalid edit instead of failing with the first. */
-    public PlannedWrites prepareValidEdits(Batch batch) {
-        return transactions.run(
-                view -> awaitTurn(view, gate.admit(plan(view, batch))).toValidWrites(0));
+    public CheckedBatch prepareValidEdits(Batch batch) {
+        return transactions.run(view -> {
+            ReleaseGate.AdmittedPlan plan = awaitTurn(view, gate.admit(plan(view, batch)));
+            PlannedWrites writes = plan.toValidWrites(0);
+            return new CheckedBatch(writes, writes.failures().isEmpty() ? plan.findPolicy() : Optional.empty());
+        });
     }
 
     /** Returns the warnings about the rollbacks among these edits. Returns none for a refusal, which the write reports. */
@@ -281,10 +291,12 @@ public final class WritePipeline {
      */
     public Document encryptSecrets(Coordinate file, Format format, Bytes content, boolean plaintext, ReadLevel level) {
         try {
-            return transactions.read(
+            Document encrypted = transactions.read(
                     level,
                     view -> parser.parse(
                             FileSnapshot.read(view, settingsCache, file).withFormat(format), content, plaintext));
+            ParsedContents.offer(encrypted);
+            return encrypted;
         } catch (AttuneException e) {
             throw new AttuneException(e.code(), file + ": " + e.getMessage(), e);
         }

@@ -1,0 +1,34 @@
+package dev.attune.services.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.model.Bytes;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ParsedContentsTest {
+    @Test
+    void content_isParsedOnce_andEachCallerGetsItsOwnTree() {
+        Document parsed = Document.read("once.yaml", Bytes.utf8("a: 1\n"));
+
+        ParsedContents.offer(parsed);
+
+        Document found = Objects.requireNonNull(ParsedContents.find("once.yaml", Format.YAML, Bytes.utf8("a: 1\n")));
+        assertThat(found.keys()).isSameAs(parsed.keys());
+        assertThat(found.tree()).isEqualTo(parsed.tree()).isNotSameAs(parsed.tree());
+        assertThat(ParsedContents.find("once.yaml", Format.PROPERTIES, parsed.bytes())).isNull();
+        assertThat(ParsedContents.find("once.yaml", Format.YAML, Bytes.utf8("a: 2\n"))).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"# {secret}old\na: 1\n", "a: '{secret}x'\n"})
+    void contentWithAMark_isNotRetained(String text) {
+        ParsedContents.offer(Document.read("marked.yaml", Bytes.utf8(text)));
+
+        assertThat(ParsedContents.find("marked.yaml", Format.YAML, Bytes.utf8(text))).isNull();
+    }
+}

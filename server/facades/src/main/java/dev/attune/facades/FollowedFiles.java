@@ -82,10 +82,23 @@ public final class FollowedFiles {
                 .exceptionallyCompose(failure -> awaitIfLarge(state, started.get()));
     }
 
+    /** Reads one file like {@link #now}. A small file may complete on the calling event loop, so the caller must do little with it. */
+    public CompletableFuture<ConfigUpdate> readFile(Principal caller, InstanceSpec instance, String file) {
+        Set<String> files = Set.of(file);
+        var cached = subscriptions.findCached(caller, new SubscriptionService.Criteria(instance, files, true, 0));
+        return failOnTimeout(cached, STATE_SECONDS_MAX).thenCompose(found -> found.map(this::requireNoMasks)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> now(caller, instance, files)));
+    }
+
     /** A read of large files is refused when it arrives, or else waits for its turn. */
     private static CompletableFuture<ConfigUpdate> awaitIfLarge(
             CompletableFuture<ConfigUpdate> state, SubscriptionService.@Nullable Subscription reading) {
-        return state.orTimeout(reading != null && reading.isLarge() ? LARGE_STATE_SECONDS_MAX : 0, TimeUnit.SECONDS)
+        return failOnTimeout(state, reading != null && reading.isLarge() ? LARGE_STATE_SECONDS_MAX : 0);
+    }
+
+    private static <T> CompletableFuture<T> failOnTimeout(CompletableFuture<T> read, long seconds) {
+        return read.orTimeout(seconds, TimeUnit.SECONDS)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         failure instanceof TimeoutException
                                 ? new AttuneException(ErrorCode.UNAVAILABLE, "The files could not be read in time.")
@@ -94,10 +107,13 @@ public final class FollowedFiles {
 
     /** As {@link SubscriptionService#asOf}. */
     public CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision) {
-        return subscriptions.asOf(caller, instance, revision).thenApply(update -> {
-            if (refusesMasks.getAsBoolean()) MaskedSecrets.requireNone(update.files());
-            return update;
-        });
+        return subscriptions.asOf(caller, instance, revision).thenApply(this::requireNoMasks);
+    }
+
+    private ConfigUpdate requireNoMasks(ConfigUpdate update) {
+        if (update.files().stream().anyMatch(MaskedSecrets::isIn) && refusesMasks.getAsBoolean())
+            MaskedSecrets.requireNone(update.files());
+        return update;
     }
 
     /** The reads that an event loop finds in one turn start together, and so share one confirmation by a majority. */

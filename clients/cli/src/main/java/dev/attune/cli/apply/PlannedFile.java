@@ -1,7 +1,5 @@
 package dev.attune.cli.apply;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.FileDrift;
@@ -9,8 +7,10 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A file whose content or settings differ from its source. */

@@ -20,8 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Orders files and groups them into changes. A file follows what it imports or refers to, and a deletion follows the files that
@@ -33,7 +31,6 @@ final class ReleaseOrder {
 
     // The largest request that the server accepts, less space for the message.
     private static final int CHANGE_REQUEST_BYTES = (8 << 20) - (32 << 10);
-
 
     /** In a series, the server checks a file against released schemas, and a policy against released files and policies. */
     private enum Tier {
@@ -73,7 +70,8 @@ final class ReleaseOrder {
                 if (named.isDeletion()) needs(named).add(each);
                 else needs(each).add(named);
             }
-            for (PlannedFile named : findNamed(each, Objects.requireNonNullElse(each.drift().before(), "")))
+            for (PlannedFile named :
+                    findNamed(each, Objects.requireNonNullElse(each.drift().before(), "")))
                 if (named.isDeletion()) needs(named).add(each);
         }
     }

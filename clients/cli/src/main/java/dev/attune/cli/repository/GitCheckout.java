@@ -30,24 +30,24 @@ public final class GitCheckout {
 
     /** A class of its own, so that a folder outside of a work tree does not load JGit and verify its signature. */
     private static final class WorkTree {
-    static Optional<GitBranch.Commit> findCommit(Path root, String path) {
-        try (Repository repository =
-                new FileRepositoryBuilder().setWorkTree(root.toFile()).build()) {
-            ObjectId head = repository.resolve(Constants.HEAD);
-            if (head == null) return Optional.empty();
-            RevCommit commit = repository.parseCommit(head);
-            StatusCommand status = Git.wrap(repository).status();
-            if (!path.isEmpty()) {
-                try (TreeWalk tracked = TreeWalk.forPath(repository, path, commit.getTree())) {
-                    if (tracked == null) return Optional.empty();
+        static Optional<GitBranch.Commit> findCommit(Path root, String path) {
+            try (Repository repository =
+                    new FileRepositoryBuilder().setWorkTree(root.toFile()).build()) {
+                ObjectId head = repository.resolve(Constants.HEAD);
+                if (head == null) return Optional.empty();
+                RevCommit commit = repository.parseCommit(head);
+                StatusCommand status = Git.wrap(repository).status();
+                if (!path.isEmpty()) {
+                    try (TreeWalk tracked = TreeWalk.forPath(repository, path, commit.getTree())) {
+                        if (tracked == null) return Optional.empty();
+                    }
+                    status.addPath(path);
                 }
-                status.addPath(path);
+                return status.call().isClean() ? Optional.of(GitBranch.Commit.of(commit)) : Optional.empty();
+            } catch (IOException | GitAPIException | JGitInternalException e) {
+                // The files can be applied without a commit in their message.
+                return Optional.empty();
             }
-            return status.call().isClean() ? Optional.of(GitBranch.Commit.of(commit)) : Optional.empty();
-        } catch (IOException | GitAPIException | JGitInternalException e) {
-            // The files can be applied without a commit in their message.
-            return Optional.empty();
         }
     }
-}
 }

@@ -7,7 +7,7 @@ import dev.attune.access.Permission;
 import dev.attune.facades.ClientIdentity;
 import dev.attune.facades.PollingInstances;
 import dev.attune.facades.PropertiesText;
-import dev.attune.facades.SharedReplies;
+import dev.attune.facades.ReplyCache;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -39,7 +39,7 @@ final class ApolloConfigRoutes implements Routes {
     private final Namespaces namespaces;
     private final NotificationPoll.Dependencies polls;
     private final PollingInstances instances;
-    private final SharedReplies replies = new SharedReplies();
+    private final ReplyCache replies = new ReplyCache();
 
     /** @param nodes the advertised addresses; empty for the address of the request */
     ApolloConfigRoutes(
@@ -138,7 +138,7 @@ final class ApolloConfigRoutes implements Routes {
     }
 
     private Reply shared(String form, Namespaces.Served served, Supplier<Reply> build) {
-        return replies.get(List.of(form), List.copyOf(served.updates().values()), build);
+        return replies.get(List.of(form), served.updates().values(), build);
     }
 
     /** The newest revision that a client was notified of; what it is given is at least as new. */

@@ -8,6 +8,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
+import dev.attune.services.concurrent.InlineReads;
 import dev.attune.services.files.FileListing;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.ReadLevel;
@@ -24,13 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
  * Maps Apollo's namespaces to files. A namespace consists of the application's own file, another application's public
  * file of that name, or both. The keys of the application's own file take precedence. Names are case-insensitive.
  *
- * <p>Thread-safe. The lookups block, so they run on worker threads and return futures.
+ * <p>Thread-safe. Never blocks.
  */
 final class Namespaces {
     /** The key under which clients get the content of a file that is not a properties file. */
@@ -77,7 +79,9 @@ final class Namespaces {
 
     CompletableFuture<Sources> findSources(ApolloCaller asker, String namespace, ReadLevel level) {
         String wanted = fileOf(namespace);
-        return CompletableFuture.supplyAsync(() -> readSources(asker, wanted, level), workers);
+        Supplier<Sources> read = () -> readSources(asker, wanted, level);
+        // A linearizable read usually waits for other nodes.
+        return level.linearizable() ? CompletableFuture.supplyAsync(read, workers) : InlineReads.run(workers, read);
     }
 
     private Sources readSources(ApolloCaller asker, String wanted, ReadLevel level) {
@@ -105,9 +109,9 @@ final class Namespaces {
     CompletableFuture<ApolloCaller> matchOverlays(ApolloCaller asker, Coordinate file) {
         if (asker.instance().cluster().equals(Coordinate.DEFAULT_CLUSTER)
                 && asker.instance().dataCentre().isEmpty()) return CompletableFuture.completedFuture(asker);
-        return CompletableFuture.supplyAsync(
-                        () -> files.list(asker.caller(), file.environment(), file.application(), ReadLevel.STALE),
-                        workers)
+        return InlineReads.run(
+                        workers,
+                        () -> files.list(asker.caller(), file.environment(), file.application(), ReadLevel.STALE))
                 .thenApply(listing -> asker.withSpellingOf(listing.files().stream()
                         .map(FileListing.Entry::file)
                         .filter(each -> each.file().equals(file.file()))
@@ -151,8 +155,8 @@ final class Namespaces {
                 .thenCompose(sources -> {
                     List<CompletableFuture<ConfigUpdate>> all = sources.stream()
                             .map(each -> matchOverlays(asker, each)
-                                    .thenCompose(matched -> followed.now(
-                                            asker.caller(), matched.as(each.application()), Set.of(each.file()))))
+                                    .thenCompose(matched -> followed.readFile(
+                                            asker.caller(), matched.as(each.application()), each.file())))
                             .toList();
                     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                             .thenApply(done -> served(

@@ -6,6 +6,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -24,6 +25,15 @@ record ConsulEntry(KeyValue stored, String flags, String session, long lockIndex
     private static final Bytes FLAGS = Bytes.utf8("\0flags");
     private static final Bytes HOLDER = Bytes.utf8("\0holder");
     private static final Bytes LOCKED = Bytes.utf8("\0locked");
+
+    /** Returns strings that differ between any two entries, without the value. */
+    List<String> identify() {
+        return List.of(
+                new String(stored.key().unsafeArray(), StandardCharsets.ISO_8859_1),
+                stored.modRevision() + " " + modifyIndex + " " + lockIndex,
+                flags,
+                session);
+    }
 
     static Bytes flags(Bytes key) {
         return key.concat(FLAGS);

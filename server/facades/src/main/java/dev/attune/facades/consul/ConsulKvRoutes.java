@@ -3,6 +3,7 @@ package dev.attune.facades.consul;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.facades.LongWaits;
+import dev.attune.facades.ReplyCache;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -33,7 +34,7 @@ final class ConsulKvRoutes {
     private final ConsulTxnRunner transactions;
     private final ConsulStatusRoutes status;
     private final ChangeReplies changeReplies = new ChangeReplies();
-    private final EntryReplyCache entryReplies = new EntryReplyCache();
+    private final ReplyCache entryReplies = new ReplyCache();
 
     ConsulKvRoutes(KeyService keys, LiveStreams streams, ConsulTxnRunner transactions, ConsulStatusRoutes status) {
         this.transactions = transactions;
@@ -80,7 +81,7 @@ final class ConsulKvRoutes {
         Principal caller = request.principal();
         ReadLevel level = ConsulParameters.parseReadLevel(request);
         BlockingQuery wait = BlockingQuery.parse(request);
-        if (wait.index() == 0) return read(caller, query, level).thenApply(found -> entryReplies.respond(query, found));
+        if (wait.index() == 0) return read(caller, query, level).thenApply(found -> respond(query, found));
         // This read also checks that the caller may see the response that it shares with others.
         Operation.Range names = query.toOperation().withView(Operation.View.KEYS_ONLY);
         return reader.read(caller, names, query.isPrefix(), ReadLevel.STALE).thenCompose(before -> {
@@ -103,6 +104,13 @@ final class ConsulKvRoutes {
                         return changeReplies.get(query, changed, () -> readChange(caller, query, changed));
                     });
         });
+    }
+
+    private ChangeReplies.Indexed respond(KvQuery query, ConsulReader.Found found) {
+        if (query.shape() != KvQuery.Shape.ENTRY || found.entries().size() != 1) return query.respond(found);
+        Reply reply = entryReplies.get(found.entries().get(0).identify(), List.of(), () -> query.respond(found)
+                .reply());
+        return new ChangeReplies.Indexed(reply, found.index());
     }
 
     private CompletableFuture<ChangeReplies.Indexed> readChange(Principal caller, KvQuery query, long changed) {

@@ -138,9 +138,13 @@ final class Calls {
 
     private CompletableFuture<ObjectNode> query(Principal caller, ConnectedClient client, NacosMessage asked) {
         NacosCaller asking = client.asking(asked.address()).with("tag", asked.text("tag"));
-        return onWorker(() -> configs.read(caller, asked.key(), asking))
-                .thenApply(found -> found.map(view -> view.putQueryFields(ok(asked)))
-                        .orElseGet(() -> failed(asked, NO_SUCH_CONFIG, "config data not exist")));
+        return configs.read(
+                caller,
+                asked.key(),
+                asking,
+                found -> found.map(view -> view.putQueryFields(ok(asked)))
+                        .orElseGet(() -> failed(asked, NO_SUCH_CONFIG, "config data not exist")),
+                this::onWorker);
     }
 
     private CompletableFuture<ObjectNode> publish(Principal caller, NacosMessage asked) {

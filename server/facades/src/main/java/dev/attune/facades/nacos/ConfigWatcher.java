@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * dataId by adding a suffix. Thread-safe.
  */
 final class ConfigWatcher {
+    private static final int CONVERTED_MAX = 256;
+
     private final FollowedFiles files;
     private final MetadataStore metadata;
     private final PushMessages pushMessages = new PushMessages();
-    // A fleet gets the same content in succession, so its MD5 is computed once.
-    private final Cache<Coordinate, Converted> last = Caches.createSoft(1);
-
-    private record Converted(FileContent from, NacosConfig config) {}
+    // A fleet shares one instance of a content, so its MD5 is computed once.
+    private final Cache<FileContent, NacosConfig> converted = Caches.createForInstances(CONVERTED_MAX);
 
     /** Called by one thread at a time, in order; must not block. */
     interface Listener {
@@ -59,13 +59,13 @@ final class ConfigWatcher {
 
     /** Returns the current configuration, by a linearizable read. */
     CompletableFuture<Optional<NacosConfig>> read(Principal caller, Coordinate file, NacosCaller client) {
-        return files.now(caller, client.instance(file), Set.of(file.file())).thenCompose(update -> {
+        return files.readFile(caller, client.instance(file), file.file()).thenCompose(update -> {
             if (!update.files().isEmpty()) return CompletableFuture.completedFuture(convert(file, update));
             return metadata.findRenamed(caller, file, atLeast(update.revision()))
-                    .thenCompose(renamed -> renamed.map(
-                                    other -> files.now(caller, client.instance(other), Set.of(other.file()))
+                    .thenCompose(
+                            renamed -> renamed.map(other -> files.readFile(caller, client.instance(other), other.file())
                                             .thenApply(found -> convert(other, found)))
-                            .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+                                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
         });
     }
 
@@ -86,14 +86,14 @@ final class ConfigWatcher {
     private Optional<NacosConfig> convert(Coordinate file, ConfigUpdate update) {
         if (update.files().isEmpty()) return Optional.empty();
         FileContent content = update.files().get(0);
-        Converted known = last.getIfPresent(file);
-        if (known == null || !known.from.equals(content)) {
+        NacosConfig config = converted.getIfPresent(content);
+        if (config == null) {
             // An error would also end the client's poll for its other files.
             if (ServedText.isBinary(content)) return Optional.empty();
-            known = new Converted(content, NacosConfig.of(file, content));
-            last.put(file, known);
+            config = NacosConfig.of(file, content);
+            converted.put(content, config);
         }
-        return Optional.of(known.config);
+        return Optional.of(config);
     }
 
     /** Watches a file, and looks for a renamed one while it is absent. */

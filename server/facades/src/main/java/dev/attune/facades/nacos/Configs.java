@@ -6,6 +6,7 @@ import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
 import dev.attune.facades.ReleaseMessage;
+import dev.attune.http.Problems;
 import dev.attune.http.memory.Caches;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -15,6 +16,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FreeText;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.concurrent.InlineReads;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
 import dev.attune.services.keyspace.ReadLevel;
@@ -26,9 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Reads and changes configurations by Nacos' names, for HTTP and gRPC. Thread-safe; blocks. */
+/** Reads and changes configurations by Nacos' names, for HTTP and gRPC. Thread-safe; blocks unless a method says otherwise. */
 final class Configs {
     /** The canary rule that holds a beta release. */
     static final String BETA = "nacos-beta";
@@ -77,33 +82,50 @@ final class Configs {
         return places;
     }
 
-    /** Returns what a client gets; empty if it does not exist or the caller may not read it. Of the metadata, only the type is set. */
-    Optional<ConfigView> read(Principal caller, ConfigKey key, NacosCaller client) {
-        return readView(caller, places.file(key), client, false);
+    /**
+     * Completes with the response for what a client gets. Of the metadata, only the type is set. Never blocks.
+     *
+     * @param respond gets an empty value if the configuration does not exist or the caller may not read it
+     * @param onWorker runs a blocking step of the request
+     */
+    <T> CompletableFuture<T> read(
+            Principal caller,
+            ConfigKey key,
+            NacosCaller client,
+            Function<Optional<ConfigView>, T> respond,
+            Function<Supplier<T>, CompletableFuture<T>> onWorker) {
+        return startRead(caller, places.file(key), client)
+                .thenCompose(found -> InlineReads.run(
+                        () -> respond.apply(found.map(config -> describe(caller, config, false))), onWorker));
     }
 
     /** Returns the release for clients outside of canary rules, with all metadata. */
     Optional<ConfigView> inspect(Principal caller, Coordinate file) {
-        return readView(caller, file, NacosCaller.ANYBODY, true);
+        return Futures.await(startRead(caller, file, NacosCaller.ANYBODY))
+                .map(config -> describe(caller, config, true));
     }
 
-    private Optional<NacosConfig> readConfig(Principal caller, Coordinate file, NacosCaller client) {
-        return found(() -> Futures.await(watcher.read(caller, file, client))).flatMap(each -> each);
+    private CompletableFuture<Optional<NacosConfig>> startRead(Principal caller, Coordinate file, NacosCaller client) {
+        return found(() -> watcher.read(caller, file, client))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
+                .exceptionally(failure -> {
+                    if (Problems.unwrap(failure) instanceof AttuneException known
+                            && known.code() == ErrorCode.NOT_FOUND) return Optional.empty();
+                    throw new CompletionException(Problems.unwrap(failure));
+                });
     }
 
-    private Optional<ConfigView> readView(Principal caller, Coordinate file, NacosCaller client, boolean allMetadata) {
-        Optional<NacosConfig> read = readConfig(caller, file, client);
-        if (read.isEmpty()) return Optional.empty();
-        NacosConfig config = read.get();
+    private ConfigView describe(Principal caller, NacosConfig config, boolean allMetadata) {
+        if (config.content().length() > InlineReads.BYTES_MAX) InlineReads.requireWorker();
         boolean typed = !ConfigMetadata.typeOfName(config.file().file()).equals(ConfigMetadata.TEXT);
-        // The read above was linearizable, so this node has every acknowledged change of the metadata.
+        // The content was read linearizably, so this node has every acknowledged change of the metadata.
         ConfigMetadata stored =
                 typed && !allMetadata ? ConfigMetadata.NONE : metadata.read(caller, config.file(), ReadLevel.STALE);
         Optional<ReleaseDetails> first = allMetadata
                 ? found(() -> readDetails(caller, new ReleaseId(config.file(), 1, config.revision())))
                 : Optional.empty();
         ReleaseDetails release = readCurrentDetails(caller, config);
-        return Optional.of(new ConfigView(config, release, first.orElse(release), stored));
+        return new ConfigView(config, release, first.orElse(release), stored);
     }
 
     private ReleaseDetails readCurrentDetails(Principal caller, NacosConfig config) {
@@ -163,7 +185,7 @@ final class Configs {
         WriteOptions edit = WriteOptions.because(wanted.message().format())
                 .withServedType(wanted.metadata().get(ConfigMetadata.TYPE));
         if (wanted.casMd5().isEmpty()) return edit;
-        Optional<NacosConfig> now = readConfig(caller, file, NacosCaller.ANYBODY);
+        Optional<NacosConfig> now = Futures.await(startRead(caller, file, NacosCaller.ANYBODY));
         if (now.isEmpty()) return edit.onto(0);
         NacosConfig current = now.get();
         if (!current.md5().equals(wanted.casMd5()))

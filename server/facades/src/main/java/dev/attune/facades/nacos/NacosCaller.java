@@ -4,6 +4,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Who asks, as gray rules see it.
@@ -15,6 +16,7 @@ record NacosCaller(String address, Map<String, String> labels) {
     /** One for whom no gray rule is. */
     static final NacosCaller ANYBODY = new NacosCaller("", Map.of());
 
+    private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]+");
     private static final int ADDRESS_LENGTH_MAX = 64;
 
     /** What is too long or too much for a label is left out: nothing can ask for it. */
@@ -41,7 +43,7 @@ record NacosCaller(String address, Map<String, String> labels) {
 
     /** This client as an instance of the application that a file belongs to. */
     InstanceSpec instance(Coordinate file) {
-        String id = address.matches("[0-9A-Fa-f.:]+") && !address.contains("..") ? "nacos:" + address : "nacos";
+        String id = ADDRESS.matcher(address).matches() && !address.contains("..") ? "nacos:" + address : "nacos";
         return new InstanceSpec(
                 id, file.environment(), file.application(), Coordinate.DEFAULT_CLUSTER, "", address, labels);
     }

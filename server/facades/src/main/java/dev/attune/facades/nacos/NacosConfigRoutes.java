@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Configurations over HTTP, for 1.x clients, clients in other languages and scripts. */
 final class NacosConfigRoutes {
@@ -54,12 +55,12 @@ final class NacosConfigRoutes {
             router.post(api, path, "nacosPublishConfig", Route.BODY_BYTES_CAP, this::publish);
             router.delete(api, path, "nacosRemoveConfig", call -> isBeta(call) ? endBeta(call) : remove(call));
         });
-        router.get(NacosApi.V1, V1_PATH, "nacosGetConfig", this::getV1);
+        router.getAsync(NacosApi.V1, V1_PATH, "nacosGetConfig", this::getV1);
         router.longPoll(NacosApi.V1, V1_PATH + "/listener", "nacosListen", Route.BODY_BYTES_MAX, this::listen);
-        router.get(NacosApi.V2, V2_PATH, "nacosGetConfig", this::getContent);
+        router.getAsync(NacosApi.V2, V2_PATH, "nacosGetConfig", this::getContent);
         // This route has the parameters and the response of v1.
         router.get(NacosApi.V1, V2_PATH + "/searchDetail", "nacosSearchContent", this::search);
-        router.get(NacosApi.V3, "/v3/client/cs/config", "nacosGetConfig", this::getV3);
+        router.getAsync(NacosApi.V3, "/v3/client/cs/config", "nacosGetConfig", this::getV3);
         router.get(NacosApi.V3, V3_PATH, "nacosInspectConfig", this::inspect);
         router.get(NacosApi.V3, V3_PATH + "/list", "nacosSearch", this::search);
         router.get(NacosApi.V3, V3_PATH + "/beta", "nacosGetBeta", this::getBeta);
@@ -70,21 +71,23 @@ final class NacosConfigRoutes {
         return call.parameters().get("beta").equals("true");
     }
 
-    private Reply getV1(HttpCall call) {
-        if (!call.parameters().get("search").isEmpty()) return search(call);
-        if (isBeta(call)) return getBeta(call);
-        return call.parameters().get("show").equals("all") ? inspect(call) : getContent(call);
+    private CompletableFuture<Reply> getV1(HttpCall call) {
+        Request request = call.request();
+        if (!call.parameters().get("search").isEmpty()) return request.onWorker(() -> search(call));
+        if (isBeta(call)) return request.onWorker(() -> getBeta(call));
+        return call.parameters().get("show").equals("all") ? request.onWorker(() -> inspect(call)) : getContent(call);
     }
 
-    private Optional<ConfigView> read(HttpCall call) {
+    private CompletableFuture<Reply> read(HttpCall call, Function<Optional<ConfigView>, Reply> respond) {
         NacosCaller client = call.client().with("tag", call.parameters().get("tag"));
-        return configs.read(call.caller(), call.parameters().key(), client);
+        return configs.read(call.caller(), call.parameters().key(), client, respond, call.request()::onWorker);
     }
 
-    private Reply getContent(HttpCall call) {
-        Optional<ConfigView> found = read(call);
-        if (found.isEmpty()) return notFound(call.api());
-        ConfigView view = found.get();
+    private CompletableFuture<Reply> getContent(HttpCall call) {
+        return read(call, found -> found.map(view -> toContent(call, view)).orElseGet(() -> notFound(call.api())));
+    }
+
+    private static Reply toContent(HttpCall call, ConfigView view) {
         String content = view.config().content();
         Reply reply = (call.api() == NacosApi.V1
                         ? text(200, content)
@@ -98,10 +101,9 @@ final class NacosConfigRoutes {
     }
 
     // Nacos reports a missing configuration with status 200 on this route.
-    private Reply getV3(HttpCall call) {
-        return read(call)
-                .map(view -> call.api().respond(view.putQueryFields(Json.object())))
-                .orElseGet(() -> Reply.json(200, NacosErrors.notFound(null)));
+    private CompletableFuture<Reply> getV3(HttpCall call) {
+        return read(call, found -> found.map(view -> call.api().respond(view.putQueryFields(Json.object())))
+                .orElseGet(() -> Reply.json(200, NacosErrors.notFound(null))));
     }
 
     private Reply inspect(HttpCall call) {

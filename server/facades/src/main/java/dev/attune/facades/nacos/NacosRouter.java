@@ -27,7 +27,7 @@ final class NacosRouter {
         }
     }
 
-    /** Handles a request; must not block. */
+    /** Handles a request on a worker thread. */
     @FunctionalInterface
     interface CallHandler {
         Reply handle(HttpCall call);
@@ -41,6 +41,11 @@ final class NacosRouter {
     /** @param path below {@code /nacos} */
     void get(NacosApi api, String path, String operationId, CallHandler handler) {
         add(api, "GET", path, operationId, 0, onWorker(handler));
+    }
+
+    /** Adds a route whose handler must not block. */
+    void getAsync(NacosApi api, String path, String operationId, Function<HttpCall, CompletableFuture<Reply>> handler) {
+        add(api, "GET", path, operationId, 0, handler);
     }
 
     void post(NacosApi api, String path, String operationId, int bodyBytesMax, CallHandler handler) {

@@ -7,8 +7,8 @@ import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.facades.ClientIdentity;
 import dev.attune.facades.ListedInstance;
 import dev.attune.facades.PollingInstances;
+import dev.attune.facades.ReplyCache;
 import dev.attune.facades.ServedText;
-import dev.attune.facades.SharedReplies;
 import dev.attune.http.Json;
 import dev.attune.http.Problems;
 import dev.attune.http.Reply;
@@ -47,7 +47,7 @@ final class EnvironmentRoutes implements Routes {
     private final String environment;
     private final PropertySources sources;
     private final PollingInstances instances;
-    private final SharedReplies replies = new SharedReplies();
+    private final ReplyCache replies = new ReplyCache();
 
     EnvironmentRoutes(String environment, PropertySources sources, PollingInstances instances) {
         this.environment = environment;

@@ -1,9 +1,9 @@
 package dev.attune.http.memory;
 
-import java.util.function.ToIntFunction;
-import java.time.Duration;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.time.Duration;
+import java.util.function.ToIntFunction;
 
 /** Creates the caches of a node. They do their maintenance on the calling thread. */
 public final class Caches {

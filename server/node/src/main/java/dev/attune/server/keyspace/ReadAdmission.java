@@ -10,6 +10,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
 import dev.attune.server.state.NodeThreads;
 import dev.attune.server.state.StateHost;
+import dev.attune.services.concurrent.InlineReads;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.ListLimit;
 import dev.attune.store.CommandResult;
@@ -54,8 +55,9 @@ final class ReadAdmission {
 
     /** Reads on the calling thread. A large result is announced before it is loaded, so that a waiting request does not hold it. */
     CommandResult readBlocking(Operation operation) {
-        ResultMeter loaded = ResultMeter.loadingUpTo(LargeWork.BYTES);
+        ResultMeter loaded = ResultMeter.loadingUpTo(InlineReads.isActive() ? InlineReads.BYTES_MAX : LargeWork.BYTES);
         CommandResult small = host.inspect(store -> store.read(operation, loaded));
+        if (loaded.exceeded()) InlineReads.requireWorker();
         long bytes = loaded.exceeded()
                 ? host.inspect(store -> store.measure(operation, ResultMeter.upTo(Long.MAX_VALUE)))
                         .bytes()

@@ -166,6 +166,11 @@ public final class ReplicatedKeyspace implements Keyspace {
     }
 
     @Override
+    public CompletableFuture<Long> readRevision(ReadLevel level) {
+        return whenReadable(ONE_KEY, level, true, host::revision);
+    }
+
+    @Override
     public CompletableFuture<CommandResult> readLimited(Operation operation, ReadLevel level, boolean paged) {
         return reads.readLimited(operation, paged, whenReadable(operation, level, true, () -> true));
     }

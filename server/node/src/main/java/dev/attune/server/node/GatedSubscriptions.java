@@ -24,6 +24,13 @@ record GatedSubscriptions(SubscriptionService delegate, Supplier<Optional<String
     }
 
     @Override
+    public CompletableFuture<Optional<ConfigUpdate>> findCached(Principal caller, Criteria criteria) {
+        return refusal.get().isPresent()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : delegate.findCached(caller, criteria);
+    }
+
+    @Override
     public CompletableFuture<ConfigUpdate> asOf(Principal caller, InstanceSpec instance, long revision) {
         return delegate.asOf(caller, instance, revision);
     }

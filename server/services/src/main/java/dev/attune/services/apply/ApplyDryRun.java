@@ -26,7 +26,6 @@ import dev.attune.store.Command;
 import dev.attune.store.StagedTxn;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Releases changes into a {@link DryRunKeyspace}, and so applies every check of a real release. One step runs at a time. */
 final class ApplyDryRun {

@@ -19,15 +19,20 @@ public final class Futures {
      * @throws IllegalStateException if that would block an event loop or a {@link NonBlockingThread}
      */
     public static <T> T await(CompletableFuture<T> future) {
-        Thread thread = Thread.currentThread();
-        if (!future.isDone() && (thread instanceof NonBlockingThread || WorkerPool.isEventLoop()))
-            throw new IllegalStateException("Thread " + thread.getName() + " must not block.");
+        if (!future.isDone() && mustNotBlock()) {
+            InlineReads.requireWorker();
+            throw new IllegalStateException("Thread " + Thread.currentThread().getName() + " must not block.");
+        }
         try {
             return future.join();
         } catch (CompletionException e) {
             if (Problems.unwrap(e) instanceof RuntimeException cause) throw cause;
             throw e;
         }
+    }
+
+    static boolean mustNotBlock() {
+        return Thread.currentThread() instanceof NonBlockingThread || WorkerPool.isEventLoop();
     }
 
     /** Blocks the calling worker thread for a while. */

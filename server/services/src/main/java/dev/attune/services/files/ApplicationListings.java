@@ -20,12 +20,9 @@ final class ApplicationListings {
     private static final int KEPT_FILES_MAX = 256;
 
     private final KeyspaceClient reads;
-    private final Cache<Application, Kept> kept = Caches.createSoft(KEPT_MAX);
+    private final Cache<Application, FileListing> kept = Caches.createSoft(KEPT_MAX);
 
     private record Application(String environment, String name) {}
-
-    /** @param anyKey is read to learn the revision */
-    private record Kept(Operation.Range anyKey, FileListing listing) {}
 
     ApplicationListings(KeyspaceClient reads) {
         this.reads = reads;
@@ -33,12 +30,10 @@ final class ApplicationListings {
 
     FileListing of(String environment, String application, ReadLevel level) {
         Application name = new Application(environment, application);
-        Kept known = kept.getIfPresent(name);
+        FileListing known = kept.getIfPresent(name);
         if (known == null) return read(name, level);
-        KeyspaceClient.Found now = reads.found(known.anyKey, level);
-        return now.revision() == known.listing.revision()
-                ? known.listing
-                : read(name, ReadLevel.atLeast(now.revision()));
+        long revision = reads.readRevision(level);
+        return revision == known.revision() ? known : read(name, ReadLevel.atLeast(revision));
     }
 
     /** Reads the deleted files that these permissions cover. They are not cached. */
@@ -62,8 +57,7 @@ final class ApplicationListings {
         }
         FileListing listing = new FileListing(read.revision(), files);
 
-        if (files.size() <= KEPT_FILES_MAX)
-            kept.put(name, new Kept(Operation.Range.of(KeyRange.key(pointers.start())), listing));
+        if (files.size() <= KEPT_FILES_MAX) kept.put(name, listing);
         return listing;
     }
 }

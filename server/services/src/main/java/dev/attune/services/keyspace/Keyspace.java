@@ -1,6 +1,7 @@
 package dev.attune.services.keyspace;
 
 import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.concurrent.Futures;
@@ -34,6 +35,11 @@ public interface Keyspace {
     /** Reads on the calling thread, which waits for the result. A node counts the result for the thread's request before it loads it. */
     default CommandResult readBlocking(Operation operation, ReadLevel level) {
         return Futures.await(read(operation, level));
+    }
+
+    /** Completes with this node's revision once it is as new as the level demands, possibly on the calling thread. */
+    default CompletableFuture<Long> readRevision(ReadLevel level) {
+        return read(Operation.Range.of(KeyRange.key(Bytes.utf8("a"))), level).thenApply(CommandResult::revision);
     }
 
     /**

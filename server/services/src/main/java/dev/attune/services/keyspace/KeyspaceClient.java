@@ -65,6 +65,11 @@ public final class KeyspaceClient {
         return Futures.await(keyspace.measure(ranges));
     }
 
+    /** See {@link Keyspace#readRevision}. */
+    public long readRevision(ReadLevel level) {
+        return Futures.await(keyspace.readRevision(level));
+    }
+
     /** One key. */
     public Optional<KeyValue> one(Bytes key, ReadLevel level) {
         return range(KeyRange.key(key), level).stream().findFirst();

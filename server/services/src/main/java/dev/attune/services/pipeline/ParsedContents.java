@@ -1,16 +1,15 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.config.format.SecretSyntax;
-import dev.attune.config.format.Part;
-import java.util.Map;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.Part;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.http.memory.Caches;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.Bytes;
-import dev.attune.services.memory.NodeLimits;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,8 @@ final class ParsedContents {
 
     /** Returns the parsed content for the caller alone; null if it is not cached. */
     static @Nullable Document find(String file, Format format, Bytes content) {
-        Document parsed = content.size() > CONTENT_BYTES_MAX ? null : CACHE.getIfPresent(new Key(file, format, content));
+        Document parsed =
+                content.size() > CONTENT_BYTES_MAX ? null : CACHE.getIfPresent(new Key(file, format, content));
         if (parsed == null) return null;
         // The caller derives as much from it as from a content that it has parsed.
         RequestMemory.announce(estimateBytes(parsed));
@@ -52,7 +52,8 @@ final class ParsedContents {
         long bytes = DOCUMENT_BYTES + 3L * parsed.bytes().size();
         for (Part part : parsed.documents())
             for (Map.Entry<String, String> each : part.keys().entrySet())
-                bytes += KEY_BYTES + 2L * (each.getKey().length() + each.getValue().length());
+                bytes += KEY_BYTES
+                        + 2L * (each.getKey().length() + each.getValue().length());
         return (int) Math.min(Integer.MAX_VALUE, bytes);
     }
 }

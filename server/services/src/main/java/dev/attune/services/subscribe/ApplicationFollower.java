@@ -8,6 +8,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.rollout.Directive;
@@ -64,6 +65,7 @@ final class ApplicationFollower {
     private final MemoryBudget memory;
     private final OrderedExecutor lane;
     private final Reservation catalog;
+    private final RecentUpdates recent = new RecentUpdates();
 
     // The fields below are accessed only on the lane, unless they are volatile.
     private final ApplicationState state;
@@ -127,6 +129,11 @@ final class ApplicationFollower {
     /** Returns the estimated memory of the application's files; 0 before they are loaded. Callable from any thread. */
     long parsedBytes() {
         return Math.max(loadedBytes, state.parsedBytes());
+    }
+
+    /** See {@link RecentUpdates#find}. Callable from any thread. */
+    @Nullable SharedUpdate findRecent(ViewKey view, InstanceSpec instance) {
+        return recent.find(view, instance);
     }
 
     void join(Subscriber subscriber) {
@@ -372,8 +379,13 @@ final class ApplicationFollower {
         view.members.add(subscriber);
         subscriber.started = true;
         subscriber.serve(() -> {
-            if (subscriber.resumeAfter == 0) subscriber.tell(view.complete(state, subscriber));
-            else view.since(state, subscriber, subscriber.resumeAfter).ifPresent(subscriber::tell);
+            if (subscriber.resumeAfter > 0) {
+                view.since(state, subscriber, subscriber.resumeAfter).ifPresent(subscriber::tell);
+                return;
+            }
+            SharedUpdate complete = view.complete(state, subscriber);
+            recent.add(state, subscriber, complete);
+            subscriber.tell(complete);
         });
         direct(subscriber);
     }

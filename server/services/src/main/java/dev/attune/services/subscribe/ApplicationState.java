@@ -210,13 +210,12 @@ final class ApplicationState {
 
     /** Returns the canary (gray) releases that this instance gets. */
     CanarySelection selection(InstanceSpec instance) {
-        if (gray.isEmpty()) return CanarySelection.STABLE;
-        Map<Coordinate, Long> chosen = new HashMap<>();
-        gray.forEach((file, pointer) -> {
-            long release = pointer.releaseFor(instance);
-            if (release != pointer.stable()) chosen.put(file, release);
-        });
-        return new CanarySelection(chosen);
+        return CanarySelection.of(gray, instance);
+    }
+
+    /** Returns the pointers of the files whose release differs between instances. */
+    Map<Coordinate, Pointer> copyCanaries() {
+        return Map.copyOf(gray);
     }
 
     /** Returns the releases that this instance would get instead of the stable ones after the rollout's switch. */

@@ -21,6 +21,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditTrail.Criteria;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.secrets.SecretRead;
 import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
@@ -105,11 +106,40 @@ public final class SharedSubscriptions implements SubscriptionService {
         InstanceSpec spec = criteria.instance();
         caller.requireReadable(spec.environment(), spec.application(), criteria.files());
         memory.subscriptions().requireRoom(criteria.estimateBytes());
-        Reader reader = new Reader(caller.rights(), criteria.asWritten(), criteria.takesFolders(), deliversPolicies());
-        return sink -> RequestMemory.runShared(() -> start(criteria, reader, message -> {
+        ViewKey key = createViewKey(caller, criteria);
+        return sink -> RequestMemory.runShared(() -> start(criteria, key, message -> {
             auditSecrets(caller, message);
             return sink.offer(message);
         }));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ConfigUpdate>> findCached(Principal caller, Criteria criteria) {
+        InstanceSpec spec = criteria.instance();
+        caller.requireReadable(spec.environment(), spec.application(), criteria.files());
+        Shared shared = followers.get(new Application(spec.environment(), spec.application()));
+        SharedUpdate cached = shared == null ? null : shared.follower.findRecent(createViewKey(caller, criteria), spec);
+        if (cached == null) return CompletableFuture.completedFuture(Optional.empty());
+        long built = cached.update().revision();
+        return keyspace.readRevision(ReadLevel.STALE)
+                .thenCompose(local -> local > built
+                        ? CompletableFuture.completedFuture(local)
+                        // Without a majority, a subscriber also gets this node's state.
+                        : keyspace.readRevision(ReadLevel.LINEARIZABLE).exceptionally(noMajority -> local))
+                .handle((newest, failure) -> {
+                    if (failure != null || newest > built) return Optional.empty();
+                    auditSecrets(caller, cached);
+                    return Optional.of(cached.update());
+                });
+    }
+
+    private ViewKey createViewKey(Principal caller, Criteria criteria) {
+        InstanceSpec spec = criteria.instance();
+        boolean takesPolicies = criteria.files().isEmpty() && deliversPolicies();
+        return new ViewKey(
+                Lookup.order(spec.cluster(), spec.dataCentre()),
+                criteria.files(),
+                new Reader(caller.rights(), criteria.asWritten(), criteria.takesFolders(), takesPolicies));
     }
 
     /** Evaluated once for each subscription, so a later change of the compatibility level does not affect it. */
@@ -123,9 +153,8 @@ public final class SharedSubscriptions implements SubscriptionService {
         if (update instanceof SharedUpdate shared) secretReads.recordIfEnabled(caller, shared.secretReads());
     }
 
-    private Subscription start(Criteria criteria, Reader reader, SubscriptionSink sink) {
+    private Subscription start(Criteria criteria, ViewKey key, SubscriptionSink sink) {
         InstanceSpec spec = criteria.instance();
-        ViewKey key = new ViewKey(Lookup.order(spec.cluster(), spec.dataCentre()), criteria.files(), reader);
         Application application = new Application(spec.environment(), spec.application());
         Shared shared = followers.compute(application, (name, present) -> {
             Shared one = present == null

@@ -6,6 +6,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Names;
 import dev.attune.model.rollout.Directive;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -25,6 +26,14 @@ public interface SubscriptionService {
      * node has no memory for another subscription.
      */
     Function<SubscriptionSink, Subscription> subscribe(Principal caller, Criteria criteria);
+
+    /**
+     * Completes with the first update of a subscription to one file, if it is small and already built for the newest revision. That is
+     * much cheaper than subscribing, gives the same guarantees, and may complete on the calling thread.
+     */
+    default CompletableFuture<Optional<ConfigUpdate>> findCached(Principal caller, Criteria criteria) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
 
     /**
      * Completes with the unresolved files that an instance would have received at a past revision. Fails with {@code

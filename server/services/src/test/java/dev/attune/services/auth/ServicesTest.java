@@ -378,6 +378,7 @@ final class ServicesTest {
     private void subscriptions(SubscriptionService subscriptions) {
         SubscriptionService.Criteria criteria = new SubscriptionService.Criteria(INSTANCE, Set.of(), false, 0);
         matrix.row("SubscriptionService.subscribe/2", Set.of(Verb.READ), by -> subscriptions.subscribe(by, criteria));
+        matrix.row("SubscriptionService.findCached/2", Set.of(Verb.READ), by -> subscriptions.findCached(by, criteria));
         matrix.row("SubscriptionService.asOf/3", Set.of(Verb.READ), by -> subscriptions.asOf(by, INSTANCE, 1));
         matrix.row(
                 "SubscriptionService.effective/3",

@@ -30,6 +30,12 @@ public final class LaggingKeyspace implements Keyspace {
         return cluster.read(here ? then(operation) : operation, level);
     }
 
+    @Override
+    public CompletableFuture<Long> readRevision(ReadLevel level) {
+        boolean here = !level.linearizable() && level.minRevision() <= since;
+        return here ? CompletableFuture.completedFuture(since) : cluster.readRevision(level);
+    }
+
     private Operation then(Operation operation) {
         if (operation instanceof Operation.Range range) return range.atRevision(since);
         List<Operation> all = new ArrayList<>();

@@ -20,8 +20,10 @@ final class ParsedContentsTest {
         Document found = Objects.requireNonNull(ParsedContents.find("once.yaml", Format.YAML, Bytes.utf8("a: 1\n")));
         assertThat(found.keys()).isSameAs(parsed.keys());
         assertThat(found.tree()).isEqualTo(parsed.tree()).isNotSameAs(parsed.tree());
-        assertThat(ParsedContents.find("once.yaml", Format.PROPERTIES, parsed.bytes())).isNull();
-        assertThat(ParsedContents.find("once.yaml", Format.YAML, Bytes.utf8("a: 2\n"))).isNull();
+        assertThat(ParsedContents.find("once.yaml", Format.PROPERTIES, parsed.bytes()))
+                .isNull();
+        assertThat(ParsedContents.find("once.yaml", Format.YAML, Bytes.utf8("a: 2\n")))
+                .isNull();
     }
 
     @ParameterizedTest
@@ -29,6 +31,7 @@ final class ParsedContentsTest {
     void contentWithAMark_isNotRetained(String text) {
         ParsedContents.offer(Document.read("marked.yaml", Bytes.utf8(text)));
 
-        assertThat(ParsedContents.find("marked.yaml", Format.YAML, Bytes.utf8(text))).isNull();
+        assertThat(ParsedContents.find("marked.yaml", Format.YAML, Bytes.utf8(text)))
+                .isNull();
     }
 }

@@ -1,12 +1,14 @@
 package dev.attune.services.subscribe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.access.Principal;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Audience;
@@ -16,6 +18,7 @@ import dev.attune.model.rollout.Directive;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.LaggingKeyspace;
 import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.WriteOptions;
@@ -232,6 +235,46 @@ final class SharedSubscriptionsTest {
         assertThat(in.update(1).files().get(0).keys()).isEqualTo(Map.of("v", "2"));
         assertThat(out.update(1).files().get(0).keys()).isEqualTo(Map.of("v", "1"));
         assertThat(out.update(2).files().get(0).keys()).isEqualTo(Map.of("v", "2"));
+    }
+
+    @Test
+    @DisplayName("G2: a cached read is current, and follows canary rules and permissions")
+    void cachedRead_isWhatANewSubscriberWouldGet() {
+        put("orders", "a.yaml", "v: 1\n");
+        GrayDraft rule =
+                new GrayDraft("canary", new Audience(Set.of(), List.of(), Map.of("zone", "a"), 10_000), -1, "s");
+        files.canaries().put(ADA, at("default", "a.yaml"), rule, Bytes.utf8("v: 2\n"), WriteOptions.because(""));
+        RecordingSink first = new RecordingSink();
+        var unused = subscriptions.subscribe(ADA, oneFile("first", "b")).apply(first);
+        await().until(() -> first.count() == 1);
+
+        assertThat(subscriptions.findCached(ADA, oneFile("second", "c")).join()).containsSame(first.update(0));
+        assertThat(subscriptions.findCached(ADA, oneFile("canary", "a")).join()).isEmpty();
+        assertThatThrownBy(() -> subscriptions.findCached(Principal.ANONYMOUS, oneFile("second", "c")))
+                .isInstanceOf(AttuneException.class);
+
+        put("orders", "a.yaml", "v: 3\n");
+        assertThat(subscriptions.findCached(ADA, oneFile("second", "c")).join()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("G2: a node that lags does not serve its cached update")
+    void cachedRead_onALaggingNode_findsNothing() {
+        put("orders", "a.yaml", "v: 1\n");
+        var lagging = new SharedSubscriptions(new LaggingKeyspace(keyspace, keyspace.revision()), workers);
+        RecordingSink first = new RecordingSink();
+        var unused = lagging.subscribe(ADA, oneFile("first", "b")).apply(first);
+        await().until(() -> first.count() == 1);
+        assertThat(lagging.findCached(ADA, oneFile("second", "b")).join()).isPresent();
+
+        put("orders", "a.yaml", "v: 2\n");
+
+        assertThat(lagging.findCached(ADA, oneFile("second", "b")).join()).isEmpty();
+    }
+
+    private static SubscriptionService.Criteria oneFile(String id, String zone) {
+        InstanceSpec spec = new InstanceSpec(id, "prod", "orders", "default", "", "", Map.of("zone", zone));
+        return new SubscriptionService.Criteria(spec, Set.of("a.yaml"), true, 0);
     }
 
     private void subscribeAs(String id, Map<String, String> labels, RecordingSink sink) {

@@ -91,17 +91,17 @@ def on_post_build(config):
     index = json.loads(path.read_text("utf-8"))
     index["docs"] = [entry for entry in index["docs"] if not NOT_SEARCHED.match(entry["location"])]
     path.write_text(json.dumps(index), "utf-8")
-    check_links(site)
+    check_links(site, config.site_url)
 
 
-def check_links(site):
+def check_links(site, site_url):
     """Checks every link and anchor of the generated pages, and that they load nothing from another host."""
     pages = {"/" + path.relative_to(site).as_posix(): path.read_text("utf-8") for path in site.rglob("index.html")}
     for name, content in pages.items():
         for tag, address in re.findall(r'<(\w+)\s[^>]*?\b(?:href|src)="([^"]*)"', content):
             url = urlsplit(urljoin(name, html.unescape(address)))
             if url.scheme or url.netloc:
-                if tag != "a" and url.scheme != "data":
+                if tag != "a" and not address.startswith(site_url or "data:"):
                     log.warning("%s loads %s from another host", name, address)
                 continue
             path = unquote(url.path) + ("index.html" if url.path.endswith("/") else "")

@@ -179,8 +179,9 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
     { cluster: edit.cluster },
     15,
   ).value;
+  const isText = edit.text !== undefined && !edit.text.includes("\ufffd");
   const keys = useReading(
-    edit.base > 0 && edit.text !== undefined ? `${edit.base} ${edit.text}` : undefined,
+    edit.base > 0 && isText ? `${edit.base} ${edit.text}` : undefined,
     (signal) =>
       call<DraftDiffResponse>("POST", `${filePath(file)}/draft/diff`, {
         query: { cluster: edit.cluster, base: edit.base },

@@ -235,7 +235,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     void rollbackOfAColleaguesEmergencyRelease_canBeAnEmergencyRelease() throws Exception {
         for (String file : List.of("a.yaml", "b.yaml")) server.put("urgent", "shop", file, "v: 1\n");
         api("PUT", "envs/urgent/settings", "{\"approvals\": 1}");
-        String colleague = createEmergencyToken("first responder");
+        String colleague = createEmergencyToken("first-responder");
         String request =
                 """
                 {"message": "fix", "edits": [{"application": "shop", "file": "a.yaml", "base": 1, "text": "v: 2"},
@@ -245,7 +245,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
                         .path("id")
                         .asText();
         api(colleague, "POST", change + "/release?emergency=true&message=outage", "");
-        logIn(createEmergencyToken("second responder"));
+        logIn(createEmergencyToken("second-responder"));
         browser.turnTo(change);
         browser.click("Roll back");
         browser.sees("so it needs approval");

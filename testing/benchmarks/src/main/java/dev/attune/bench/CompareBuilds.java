@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         showDefaultValues = true,
         description = {
-            "Compares this checkout's distribution with an earlier build, in about five minutes: publishing without and with"
-                    + " instances, attune apply, and reads through the Apollo, Nacos and etcd APIs.",
+            "Compares this checkout's distribution with an earlier build, in about five minutes: publishing,"
+                    + " attune apply, and reads through the Apollo, Nacos and etcd APIs.",
             "The last column is this build divided by the earlier one, with the range of the rounds."
                     + " Exits with code 1 if a measurement failed."
         })
@@ -26,15 +26,18 @@ public final class CompareBuilds implements Callable<Integer> {
     private Path earlier = Path.of("");
 
     @Option(names = "--rounds")
-    private int rounds = 3;
+    private int rounds = 5;
 
     @Option(names = "--seconds", description = "The measured time of a round.")
-    private int seconds = 3;
+    private int seconds = 2;
 
     @Option(
             names = "--warm-up",
             description = "The longest warm-up of a write workload, in seconds. Reads get a third.")
     private int warmUpSeconds = 24;
+
+    @Option(names = "--voting", description = "Also measures writes on which instances vote.")
+    private boolean voting;
 
     private CompareBuilds() {}
 
@@ -47,7 +50,7 @@ public final class CompareBuilds implements Callable<Integer> {
     public Integer call() {
         int writes = SideBySide.run(
                 "--reuse",
-                "--only=releases-64,config-writes-64,apply-1000",
+                "--only=releases-64,apply-1000" + (voting ? ",config-writes-64" : ""),
                 "--systems=attune,attune-earlier",
                 "--earlier=" + earlier,
                 "--rounds=" + rounds,

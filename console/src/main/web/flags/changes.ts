@@ -5,6 +5,16 @@ import { describeServing } from "./serving";
 
 const AUDIENCE_KEY = /^flags\b.*\.(state|defaultVariant|targeting)($|[.[])/;
 
+/** Returns the names of the flags that were added, edited or removed. */
+export function listChangedFlags(
+  before: Map<string, Flag> | undefined,
+  after: Map<string, Flag> | undefined,
+): string[] {
+  return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])].filter(
+    (name) => JSON.stringify(before?.get(name)) !== JSON.stringify(after?.get(name)),
+  );
+}
+
 /** Returns the changed keys of a file. For flags, what each one serves replaces the many keys of its rules. */
 export function summarizeKeys(file: string, before: Content, after: Content, keys: KeyChange[] = []): KeyChange[] {
   const [older, newer] =

@@ -520,7 +520,7 @@ export const en = {
   closeRequest: "Close request",
   closeRequestEffect: "The request is closed, and nothing is released.",
   fedBySource: (source: string, path: string) =>
-    `A pipeline applies this file from ${path} in ${source}. Its next run overwrites edits that are made here.`,
+    `This file was applied from ${path} in ${source}. The next "attune apply" from there overwrites edits that are made here.`,
   emergencyKept: (keys: string) =>
     `An emergency release has changed ${keys}. Pipelines stop at this file until their source has the same value.`,
   overlayReplaces: "An overlay replaces the whole default file, and starts as a copy of it.",
@@ -692,6 +692,9 @@ export const en = {
   },
   notFlagFile: "flags.json is not in flagd's format. Edit it as text.",
   unknownDefault: "Unknown default variant",
+  noFlagFile: (env: string, application: string) =>
+    `The first release creates ${env}/${application}/flags.json. Clients read the application "flags", unless their selector or the server's option app= names another.`,
+  flagNote: (names: string) => `Feature flags: ${names}`,
   newFlag: "New flag",
   noFlags: "No flags found.",
   flag: "Flag",

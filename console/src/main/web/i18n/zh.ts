@@ -504,7 +504,7 @@ export const zh: Words = {
   closeRequest: "关闭申请",
   closeRequestEffect: "申请将被关闭，不会发布任何内容。",
   fedBySource: (source: string, path: string) =>
-    `此文件由流水线从 ${source} 的 ${path} 同步。下次同步会覆盖在此处所做的修改。`,
+    `此文件同步自 ${source} 的 ${path}。下次从该来源运行 attune apply 会覆盖在此处所做的修改。`,
   emergencyKept: (keys: string) => `紧急发布修改了 ${keys}。在来源中的值一致之前，流水线会停在此文件。`,
   overlayReplaces: "集群配置会替换整个默认文件，初始内容为默认文件的副本。",
   copySecrets: "同时将密文的值复制到其他环境",
@@ -662,6 +662,9 @@ export const zh: Words = {
   },
   notFlagFile: "flags.json 不是 flagd 格式，请以文本方式编辑。",
   unknownDefault: "默认变体不存在",
+  noFlagFile: (env: string, application: string) =>
+    `首次发布将创建 ${env}/${application}/flags.json。客户端默认读取应用 flags，除非其选择器或服务端的 app= 选项指定了其他应用。`,
+  flagNote: (names: string) => `功能开关：${names}`,
   newFlag: "新建开关",
   noFlags: "没有功能开关。",
   flag: "开关",

@@ -1,3 +1,4 @@
+import type { ComponentProps } from "preact";
 import type { Live } from "../api/live";
 import type { Check } from "../api/types";
 import { at, go } from "../components/here";
@@ -18,10 +19,11 @@ interface Props {
   check: Live<Check>;
   /** Whether a field holds a value that is not in the draft yet. */
   typing?: boolean;
+  dialog?: Pick<ComponentProps<typeof ReleaseDialog>, "defaultNote" | "filePage">;
 }
 
 /** Sums up the draft of the open file, and leads to its review. */
-export function ReleaseBar({ editing, check, typing }: Props) {
+export function ReleaseBar({ editing, check, typing, dialog }: Props) {
   const { file, base } = editing.draft;
   const blocked = base.release !== editing.current.release && t.mergeFirst;
   const review = async () => {
@@ -30,7 +32,7 @@ export function ReleaseBar({ editing, check, typing }: Props) {
     if (document.activeElement instanceof HTMLTextAreaElement) document.activeElement.blur();
     if (!(await editing.settle()) || blocked) return;
     const draft = findDraft(file);
-    if (draft) openDialog(<ReleaseDialog drafts={[draft]} />);
+    if (draft) openDialog(<ReleaseDialog drafts={[draft]} {...dialog} />);
   };
   useKeys({
     "Mod+Enter": () => void review(),

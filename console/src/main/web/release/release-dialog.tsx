@@ -29,15 +29,19 @@ import { EmergencyField } from "./emergency";
 interface Props {
   drafts: Draft[];
   note?: string;
+  /** The note to use if the user writes none. */
+  defaultNote?: string;
   warning?: string;
   /** The page to open instead of the rollout's, if the release starts now. */
   nextPage?: string;
+  /** The page that shows the first file, if that is not the file's own page. */
+  filePage?: string;
   /** Creates what new files depend on, and runs the release. The dialog cannot validate these files alone. */
   withSetup?: (release: () => Promise<string>) => Promise<string>;
 }
 
 /** Shows the diffs of drafts in one environment, and releases them together or requests their approval. */
-export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup }: Props) {
+export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, nextPage, filePage, withSetup }: Props) {
   const {
     file: { environment: env },
     change,
@@ -63,6 +67,7 @@ export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup 
   const files = selected.map((draft) => draft.file);
   const [shown, more] = usePortion(selected, 10);
   const [emergency, setEmergency] = useState(false);
+  const [refused, setRefused] = useState(false);
   const known = countApprovals(useEnvironment(env), files);
   const required = checks.value?.reduce((most, check) => Math.max(most, check?.approvals ?? known), 0) ?? known;
   const approvals = emergency ? 0 : required;
@@ -85,14 +90,16 @@ export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup 
   };
   const submit = async (values: FormValues) => {
     const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "policy" : "release";
-    const release = () => submitDrafts(env, selected, values.text("note"), plan, route);
+    const release = () => submitDrafts(env, selected, values.text("note") || defaultNote, plan, route);
     const result = await (withSetup ? withSetup(release) : release()).catch((failure: unknown) => {
+      setRefused(true);
       // A new list is checked again, which finds the outdated draft.
       if (toProblem(failure).code === "CONFLICT") setSelected([...selected]);
       throw failure;
     });
     for (const draft of selected) if (findDraft(draft.file) === draft) discardDraft(draft.file);
-    go(nextPage && approvals === 0 && plan.due === undefined ? nextPage : result);
+    if (filePage && result === at.file(drafts[0]!.file)) go(filePage);
+    else go(nextPage && approvals === 0 && plan.due === undefined ? nextPage : result);
   };
   const action = emergency ? t.emergencyRelease : approvals > 0 ? t.requestApproval : releaseLabel(env, plan);
   return (
@@ -113,7 +120,7 @@ export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup 
       {checks.problem && <ErrorNotice problem={checks.problem} />}
       {selected.length > 2 && <strong>{t.fileCount(selected.length)}</strong>}
       {shown.map((draft, i) => (
-        <DraftReview key={at.file(draft.file)} draft={draft} check={checks.value?.[i]} />
+        <DraftReview key={at.file(draft.file)} draft={draft} check={checks.value?.[i]} refused={refused} />
       ))}
       {more}
       {others.length > 0 && (
@@ -132,6 +139,7 @@ export function ReleaseDialog({ drafts, note = "", warning, nextPage, withSetup 
         required={emergency}
         label={t.releaseNote}
         initial={note || revised?.message}
+        placeholder={emergency ? undefined : defaultNote}
         maxLength={500}
       />
 
@@ -149,9 +157,10 @@ export function releaseLabel(env: string, plan: Plan): string {
   return plan.due !== undefined ? t.scheduleRelease : t.releaseTo(env);
 }
 
-function DraftReview({ draft, check }: { draft: Draft; check: Check | undefined }) {
+/** The check does not include the vote of the instances, so a draft is not called valid once its release was refused. */
+function DraftReview({ draft, check, refused }: { draft: Draft; check: Check | undefined; refused: boolean }) {
   return (
-    <Card title={fileLabel(draft.file)} actions={check && <CheckSummary check={check} />}>
+    <Card title={fileLabel(draft.file)} actions={check && !(refused && check.valid) && <CheckSummary check={check} />}>
       {check?.problem && <Notice tone="failed">{localize(check.problem.detail)}</Notice>}
       {check && check.unresolved.length > 0 && (
         <Notice tone="warning">{t.unresolved(check.unresolved.join(", "))}</Notice>

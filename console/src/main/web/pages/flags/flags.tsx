@@ -8,6 +8,7 @@ import { checkPermission } from "../../api/rights";
 import type { Coordinate } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
 import { at, setQuery } from "../../components/here";
+import { nameRules } from "../../components/new-file";
 import { Tabs } from "../../components/tabs";
 import { useCheck, useEditing } from "../../release/editing";
 import { MergeNotice } from "../../release/merge-notice";
@@ -24,6 +25,9 @@ import { Shown } from "../../ui/shown";
 import { Notice, Pill } from "../../ui/status";
 import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
+import { listChangedFlags } from "../../flags/changes";
+import { changeStatus, changeTitle } from "../changes/changes";
+import { useFlagRequests } from "./requests";
 import { FlagsByEnvironment } from "./environments";
 import { EvaluateDialog } from "./evaluate";
 import {
@@ -39,6 +43,7 @@ import { Serving, describeServing } from "../../flags/serving";
 import { isOn, readRules, turnOff, turnOn, withRulesActive } from "../../flags/switch";
 import { TargetingDialog } from "./targeting";
 
+const NOTE_LENGTH_MAX = 200;
 const EMPTY_FILE = '{\n  "flags": {\n  }\n}\n';
 
 /** The flags of one application. Edits go into the draft of its `flags.json`, which is released like any file. */
@@ -68,6 +73,7 @@ export function FlagsPage({ env, query }: { env: string; query: URLSearchParams 
             value={application}
             onChange={(app) => setQuery({ app }, "push")}
           />
+          <Button iconOnly icon="add" label={t.newApplication} onClick={() => openDialog(<NewApplicationDialog />)} />
           <Button icon="history" label={t.history} href={at.file(file, { tab: "releases" })} />
           <Button icon="edit" label={FLAG_FILE} href={at.file(file, { view: "text" })} />
         </>
@@ -106,7 +112,9 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
   const flags = useMemo(() => parseFlags(text), [text]);
   const released = useMemo(() => parseFlags(editing.draft.base.text), [editing.draft.base.text]);
   const blocked = checkPermission(file, "edit");
+  const requests = useFlagRequests(file);
   if (!flags) return <Notice tone="warning">{t.notFlagFile}</Notice>;
+  const changed = listChangedFlags(released, flags);
 
   const write = (...edits: FlagEdit[]) =>
     editing.apply(async (content) => {
@@ -136,6 +144,7 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
   return (
     <>
       <MergeNotice editing={editing} />
+      {current.release === 0 && <Notice tone="active">{t.noFlagFile(file.environment, file.application)}</Notice>}
       <Card
         extra={<Filter label={t.filter} value={filter} onChange={setFilter} />}
         actions={
@@ -158,10 +167,14 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
               kind: "text",
               cell: ([name, flag]) => (
                 <>
-                  <strong>{name}</strong>{" "}
-                  {JSON.stringify(flag) !== JSON.stringify(released?.get(name)) && (
-                    <Pill tone="idle" label={t.notReleased} />
-                  )}
+                  <strong>{name}</strong> {changed.includes(name) && <Pill tone="idle" label={t.notReleased} />}
+                  {requests
+                    .filter(({ names }) => names.includes(name))
+                    .map(({ change }) => (
+                      <a href={at.change(file.environment, change.id)}>
+                        <Pill {...changeStatus(change)} hint={changeTitle(change)} />
+                      </a>
+                    ))}
                   {hasUnknownDefault(flag) && (
                     <Pill tone="failed" label={t.unknownDefault} hint={flag.defaultVariant ?? ""} />
                   )}
@@ -224,7 +237,14 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
           ]}
         />
       </Card>
-      <ReleaseBar editing={editing} check={check} />
+      <ReleaseBar
+        editing={editing}
+        check={check}
+        dialog={{
+          defaultNote: changed.length > 0 ? t.flagNote(changed.join(", ")).slice(0, NOTE_LENGTH_MAX) : "",
+          filePage: at.section(file.environment, "flags", { app: file.application }),
+        }}
+      />
     </>
   );
 }
@@ -234,6 +254,19 @@ function ServingUntilRelease({ draft, released }: { draft: Flag; released: Flag 
   const serving = released && describeServing(released).join("; ");
   if (!serving || serving === describeServing(draft).join("; ")) return null;
   return <small class="block">{t.untilRelease(serving)}</small>;
+}
+
+/** Opens the empty flag list of an application, which its first release creates. */
+function NewApplicationDialog() {
+  return (
+    <FormDialog
+      title={t.newApplication}
+      action={t.open}
+      onSubmit={(values) => setQuery({ app: values.text("name") }, "push")}
+    >
+      <Field name="name" label={t.name} {...nameRules()} />
+    </FormDialog>
+  );
 }
 
 type WriteFlag = (edit: FlagEdit) => Promise<void>;

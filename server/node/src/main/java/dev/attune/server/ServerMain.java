@@ -215,9 +215,13 @@ public final class ServerMain implements Callable<Integer> {
         if (System.getenv("container") != null && settings.listenHost().equals("127.0.0.1"))
             out.println("         a published port cannot reach this address; add --listen 0.0.0.0:7420 --plain-http");
         out.println("  peers  " + settings.peerHost() + ":" + node.peerPort());
-        for (int i = 0; i < facades.size(); i++)
-            out.println("  facade " + facades.get(i).protocol().name() + " "
-                    + facades.get(i).http().host() + ":" + node.facadePorts().get(i));
+        for (int i = 0; i < facades.size(); i++) {
+            FacadeOptions facade = facades.get(i);
+            String environment = facade.settings().get("env");
+            out.println(
+                    "  facade " + facade.protocol().name() + " " + facade.http().host() + ":"
+                            + node.facadePorts().get(i) + (environment == null ? "" : " (env=" + environment + ")"));
+        }
         out.flush();
         String reported = "";
         while (true) {

@@ -190,7 +190,9 @@ final class RolloutPart {
         }
         List<ConfigGuard> guards = voting.listDryRunGuards(new ConfigChange(current, ask.trial()));
         if (guards.isEmpty()) {
-            subscription.say().accept(Answer.abstain(ask.directive(), "it has no check without side effects"));
+            subscription
+                    .say()
+                    .accept(Answer.abstain(ask.directive(), "it can check a change only when it is released"));
             return;
         }
         UpdateVerdict verdict = judge(ask.trial(), change -> voting.ask(change, guards));

@@ -78,7 +78,7 @@ final class EvaluationCalls {
                         service + "Resolve" + type.name,
                         ResolveRequest.getDefaultInstance(),
                         (caller, request) -> files.read(caller)
-                                .thenApply(flags -> resolve(flags, (ResolveRequest) request, type, service))));
+                                .thenApply(flags -> resolve(caller, flags, (ResolveRequest) request, type, service))));
             methods.add(new UnaryMethod(
                     service + "ResolveAll", ResolveAllRequest.getDefaultInstance(), (caller, request) -> files.read(
                                     caller)
@@ -116,9 +116,9 @@ final class EvaluationCalls {
         return events;
     }
 
-    private static Message resolve(FlagSet flags, ResolveRequest request, ValueType type, String service) {
+    private Message resolve(FlagCaller caller, FlagSet flags, ResolveRequest request, ValueType type, String service) {
         String name = request.getFlagKey();
-        FlagEvaluation result = flags.evaluate(name, Structs.toJson(request.getContext()));
+        FlagEvaluation result = files.evaluate(caller, flags, name, Structs.toJson(request.getContext()));
         if (result instanceof FlagEvaluation.Failure failure)
             throw new FlagRpcException(failure.code(), failure.details());
         FlagEvaluation.Value found = (FlagEvaluation.Value) result;

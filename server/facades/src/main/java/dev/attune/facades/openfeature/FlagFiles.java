@@ -1,5 +1,6 @@
 package dev.attune.facades.openfeature;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ListedInstance;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads and watches the flags that a caller's selector matches, and lists the caller as an instance. Thread-safe; never blocks. */
 final class FlagFiles {
@@ -57,6 +59,23 @@ final class FlagFiles {
     /** @throws AttuneException {@code INVALID_ARGUMENT} if the selector is invalid */
     List<FlagSelector.Source> findSources(FlagCaller caller) {
         return FlagSelector.parse(caller.selector(), options.defaultApplication);
+    }
+
+    /** Evaluates one of the caller's flags. If it is missing, the failure says where it was looked for. */
+    FlagEvaluation evaluate(FlagCaller caller, FlagSet flags, String name, JsonNode context) {
+        FlagEvaluation result = flags.evaluate(name, context);
+        if (!(result instanceof FlagEvaluation.Failure failure) || failure.code() != FlagEvaluation.Code.FLAG_NOT_FOUND)
+            return result;
+        String applications = findSources(caller).stream()
+                .map(FlagSelector.Source::application)
+                .distinct()
+                .collect(Collectors.joining(" or "));
+        String selector = caller.selector().isEmpty() ? "" : " (selector " + caller.selector() + ")";
+        return new FlagEvaluation.Failure(
+                failure.code(),
+                "There is no flag " + name + " in environment " + options.environment + ", application " + applications
+                        + selector + ", or the token may not read it.",
+                failure.metadata());
     }
 
     private CompletableFuture<FlagSet> read(FlagCaller caller, List<FlagSelector.Source> sources) {

@@ -98,8 +98,9 @@ final class OfrepRoutes implements Routes {
 
     private CompletableFuture<Reply> evaluateOne(Request request) {
         String name = request.path("flag");
+        FlagCaller caller = caller(request);
         return evaluate(request, Json.object().put("key", name), (flags, context) -> {
-            FlagEvaluation result = flags.evaluate(name, context);
+            FlagEvaluation result = files.evaluate(caller, flags, name, context);
             return Reply.json(status(result), toJson(name, result));
         });
     }

@@ -65,7 +65,11 @@ final class OfrepTest {
                 .isEqualTo(
                         "200 {\"key\":\"f\",\"value\":1.0,\"reason\":\"STATIC\",\"variant\":\"on\",\"metadata\":{}}");
         assertThat(call(ALL + "/team/g", USER)).startsWith("200 ");
-        assertThat(call(ALL + "/g", USER)).startsWith("404 ").contains("\"errorCode\":\"FLAG_NOT_FOUND\"");
+        assertThat(call(ALL + "/g", USER))
+                .startsWith("404 ")
+                .contains("\"errorCode\":\"FLAG_NOT_FOUND\"", "no flag g in environment prod, application flags,");
+        assertThat(call(ALL + "/f", USER, "Flagd-Selector", "flagSetId=web"))
+                .contains("application flags or web (selector flagSetId=web)");
         assertThat(server.call("POST", ALL + "/f", USER)).startsWith("401 ").contains("errorDetails");
     }
 

@@ -4,6 +4,8 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -54,7 +56,13 @@ public final class ChangeRollback {
         long now = audit.millis();
         List<FileEdit> items = reverse(environment, held.change());
         Batch batch = new Batch(items, new ReleaseMetadata(who, why, now, ReleaseMetadata.ANY_BASE), Clearance.UNDO);
-        PreparedWrite prepared = pipeline.prepareDelivery(view, batch, null, undoId);
+        PreparedWrite prepared;
+        try {
+            prepared = pipeline.prepareDelivery(view, batch, null, undoId);
+        } catch (AttuneException e) {
+            if (e.code() == ErrorCode.CONFLICT) items.forEach(item -> requireUnmodified(view, item));
+            throw e;
+        }
         Optional<String> warning = prepared.plan().describeRollback();
         List<ChangeEdit> edits = items.stream().map(ChangeRollback::toEdit).toList();
         Change pending = new Change(undoId, ChangeState.RELEASING, who, why, now, edits, List.of(), 0, "", List.of());
@@ -72,6 +80,20 @@ public final class ChangeRollback {
         if (prepared.committer() != null || byRollout)
             writes.addAll(storeTexts(environment, undoId, items, prepared.plan().files()));
         return new Result(ChangeReleases.toResult(undo, prepared.commit(view, held.unchanged(), writes)), warning);
+    }
+
+    private static void requireUnmodified(StoreView view, FileEdit item) {
+        Coordinate file = item.file();
+        long current = view.get(FileKeys.pointer(file))
+                .map(Pointer::decode)
+                .map(Pointer::stable)
+                .orElse(0L);
+        if (current != item.base())
+            throw new AttuneException(
+                    ErrorCode.CONFLICT,
+                    "Nothing was rolled back, because " + file
+                            + " has been modified since this change. Check its history, and"
+                            + " if it still needs a rollback, run: attune rollback " + file + " RELEASE");
     }
 
     /** A change that its rollout returns can be released again, which needs its contents. */

@@ -117,8 +117,9 @@ public final class ReleaseGate {
         if (approvals > 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "environment " + edit.file().environment() + " releases changes only, approved by " + approvals
-                            + " other than the author. To request approval, run: " + suggestCommand(edit.edit()));
+                    "environment " + edit.file().environment() + " requires a change request that is approved by "
+                            + approvals + (approvals == 1 ? " person" : " people")
+                            + " other than its author. To request approval, run: " + suggestCommand(edit.edit()));
     }
 
     /** Returns the command that puts an edit into a change. It has no values, which may be secrets. */

@@ -446,6 +446,55 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
+    void flagOfANewApplication_isReleasedFromTheList_whichShowsItsPendingRequest() throws Exception {
+        server.put("flagged", "other", "a.properties", "a=1\n");
+        browser.open("envs/flagged/flags");
+        browser.sees("The first release creates flagged/flags/flags.json");
+        browser.click("New application");
+        browser.fill("Name", "shop");
+        browser.confirm("Open");
+        browser.sees("The first release creates flagged/shop/flags.json");
+        for (String name : List.of("checkout", "search")) {
+            browser.click("New flag");
+            browser.fill("Name", name);
+            browser.confirm("Add to draft");
+        }
+        browser.release();
+        browser.sees("checkout on · off");
+        assertThat(browser.page().url()).endsWith("envs/flagged/flags?app=shop");
+
+        api("PUT", "envs/flagged/settings", "{\"approvals\": 1}");
+        browser.click("checkout");
+        browser.click("Review and release");
+        browser.confirm("Request approval");
+        browser.sees("Feature flags: checkout");
+        browser.click("Feature flags");
+        browser.sees("checkout Pending approval");
+        browser.sees("search on · off");
+    }
+
+    @Test
+    void valueThatAnInstanceRejects_isNotCalledValid() throws Exception {
+        server.put("voted", "shop", "a.properties", "size=1\n");
+        api("PUT", "envs/voted/settings", "{\"strategy\": \"checked\"}");
+        try (Config instance = server.config("shop-1", "voted", "shop")) {
+            instance.guard(change -> change.newValue("size").map(size -> "The pool is too large."));
+            browser.open("envs/voted/apps/shop/files/a.properties");
+            setValue("size", "31");
+            browser.click("Review and release");
+            browser.holds("document.querySelector('dialog')?.innerText.includes('Valid')");
+
+            browser.click("Release to");
+
+            browser.sees("The pool is too large.");
+            browser.holds("!document.querySelector('dialog').innerText.includes('Valid')");
+            browser.click("Close");
+            browser.click("Discard");
+            browser.confirm("Discard");
+        }
+    }
+
+    @Test
     void poolPolicy_isCreatedFromTheForm() {
         server.put("tuned", "orders", "db.properties", "spring.datasource.hikari.maximum-pool-size=10\n");
         browser.open("envs/tuned/policies");

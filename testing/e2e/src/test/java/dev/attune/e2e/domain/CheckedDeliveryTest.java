@@ -264,7 +264,8 @@ final class CheckedDeliveryTest extends SharedNodeFixture {
         });
         String dryRun = "apply " + environment + "/orders source --dry-run";
         write("source/app.properties", "size=bad\n");
-        assertThat(ok(dryRun)).contains("not checked: no vote from orders/i1");
+        assertThat(ok(dryRun))
+                .contains("not checked: no vote from orders/i1 (it can check a change only when it is released)");
 
         instance.pureGuard(new Pool()::prepare);
         assertThat(exits(1, dryRun))

@@ -25,6 +25,7 @@
     <module>domain/tuning</module>
     <module>server/http</module>
     <module>server/services</module>
+    <module>server/workflows</module>
     <module>server/facades</module>
     <module>server/autopilot</module>
     <module>server/node</module>
@@ -142,6 +143,7 @@
       <dependency><groupId>dev.attune</groupId><artifactId>attune-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.attune</groupId><artifactId>attune-workflows</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-autopilot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-facades</artifactId><version>${project.version}</version></dependency>

@@ -14,9 +14,9 @@
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId></dependency>
-    <dependency><groupId>dev.attune</groupId><artifactId>attune-transport</artifactId></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-workflows</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <profiles>

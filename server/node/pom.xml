@@ -21,7 +21,9 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-consensus-raft</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-consensus-paxos</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId></dependency>
-    <dependency><groupId>dev.attune</groupId><artifactId>attune-autopilot</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-workflows</artifactId></dependency>
+    <!-- Loaded through META-INF/services. Whoever embeds a node, such as the testkit, gets it from here. -->
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-autopilot</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-generator</artifactId></dependency>

@@ -48,6 +48,9 @@ class ModulesTest {
                     "services",
                     Set.of("model", "api", "access", "http", "store", "consensus", "config", "rollout", "tuning")),
             entry(
+                    "workflows",
+                    Set.of("model", "api", "access", "http", "store", "consensus", "config", "rollout", "services")),
+            entry(
                     "autopilot",
                     Set.of(
                             "model",
@@ -76,7 +79,8 @@ class ModulesTest {
                             "api",
                             "access",
                             "http",
-                            "services")),
+                            "services",
+                            "workflows")),
             entry("console", Set.of("http")),
             entry("facades", Set.of("model", "store", "config", "api", "access", "http", "services")),
             entry("simulator", Set.of("model", "store", "consensus", "consensus.paxos", "config", "rollout", "client")),
@@ -100,6 +104,7 @@ class ModulesTest {
             "access",
             "http",
             "services",
+            "workflows",
             "autopilot",
             "server",
             "console",

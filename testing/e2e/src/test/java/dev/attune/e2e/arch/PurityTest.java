@@ -124,7 +124,11 @@ class PurityTest {
     static final ArchRule node_passes_its_limits_to_parsers = noClasses()
             .that()
             .resideInAnyPackage(
-                    "dev.attune.services..", "dev.attune.facades..", "dev.attune.autopilot..", "dev.attune.server..")
+                    "dev.attune.services..",
+                    "dev.attune.workflows..",
+                    "dev.attune.facades..",
+                    "dev.attune.autopilot..",
+                    "dev.attune.server..")
             .should()
             .accessTargetWhere(DescribedPredicate.describe("the default limits apply", PurityTest::usesDefaultLimits))
             .because("only NodeLimits.parsing() protects the heap");

@@ -26,6 +26,7 @@ final class MessageTranslationTest {
             "rollout",
             "tuning",
             "services",
+            "workflows",
             "autopilot",
             "http",
             "model/config",

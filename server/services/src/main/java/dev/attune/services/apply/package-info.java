@@ -1,5 +1,0 @@
-/** Makes an environment match a source, such as a folder, a git branch or another config server. */
-@NullMarked
-package dev.attune.services.apply;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The service and routes for operations on many files: search, export, import checks and pruning. */
-@NullMarked
-package dev.attune.services.bulk;
-
-import org.jspecify.annotations.NullMarked;

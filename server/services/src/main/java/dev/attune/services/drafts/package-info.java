@@ -1,5 +1,0 @@
-/** Reads and edits the keys of unreleased contents, so that clients need no parser. Nothing is stored. */
-@NullMarked
-package dev.attune.services.drafts;
-
-import org.jspecify.annotations.NullMarked;

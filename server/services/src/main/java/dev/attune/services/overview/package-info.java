@@ -1,5 +1,0 @@
-/** Lists the items that need an operator's attention, across all environments. */
-@NullMarked
-package dev.attune.services.overview;
-
-import org.jspecify.annotations.NullMarked;

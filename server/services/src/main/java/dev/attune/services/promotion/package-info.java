@@ -1,8 +1,0 @@
-/**
- * Compares environments and copies differences from one to the other. A promotion is a change request, so the target's
- * approvals and freeze windows apply.
- */
-@NullMarked
-package dev.attune.services.promotion;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The timeline of all changes to an application's files. */
-@NullMarked
-package dev.attune.services.timeline;
-
-import org.jspecify.annotations.NullMarked;

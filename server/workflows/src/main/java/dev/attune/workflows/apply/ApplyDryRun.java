@@ -1,0 +1,135 @@
+package dev.attune.workflows.apply;
+
+import dev.attune.access.Principal;
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.apply.FileProblem;
+import dev.attune.api.apply.ValidChange;
+import dev.attune.config.change.Change;
+import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.concurrent.Futures;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.TxnWriter;
+import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.policies.PolicyRollout;
+import dev.attune.services.settings.SettingsService;
+import dev.attune.store.Command;
+import dev.attune.store.StagedTxn;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Releases changes into a {@link DryRunKeyspace}, and so applies every check of a real release. One step runs at a time. */
+final class ApplyDryRun {
+    // The share of a file in the message and in the records of the change, its rollout and the audit log, apart from
+    // its name.
+    private static final int RECORD_BYTES = 250;
+
+    private final DryRunKeyspace keyspace;
+    private final WritePipeline pipeline;
+    private final SettingsService settings;
+    private final FilePreparer preparer;
+    private final Principal caller;
+    private final SourceRef source;
+    private final ReleaseMetadata metadata;
+    private final List<ValidChange> valid = new ArrayList<>();
+    private final List<FileProblem> problems = new ArrayList<>();
+
+    ApplyDryRun(
+            DryRunKeyspace keyspace,
+            WritePipeline pipeline,
+            Audit audit,
+            FilePreparer preparer,
+            Principal caller,
+            SourceRef source) {
+        this.keyspace = keyspace;
+        this.pipeline = pipeline;
+        this.settings = new SettingsService(new KeyspaceClient(keyspace), audit);
+        this.preparer = preparer;
+
+        this.caller = caller;
+        this.source = source;
+        this.metadata = new ReleaseMetadata(caller.name(), "", audit.millis(), ReleaseMetadata.ANY_BASE);
+    }
+
+    DryRunResponse run(List<List<DesiredFile>> changes) {
+        EnvironmentSettings rules = settings.environment(caller, source.environment());
+        for (List<DesiredFile> each : changes) check(each, source.selectRules(rules, each));
+        return new DryRunResponse(valid, problems);
+    }
+
+    /** Returns what the valid files would store. */
+    List<Operation> listWrites() {
+        return keyspace.listPuts();
+    }
+
+    private void check(List<DesiredFile> change, EnvironmentSettings rules) {
+        List<PreparedFile> files = new ArrayList<>();
+        for (DesiredFile desired : change) {
+            try {
+                files.add(preparer.prepareRetained(desired).storeSettings(settings, caller, rules));
+            } catch (RuntimeException failure) {
+                report(desired, failure);
+            }
+        }
+        release(files);
+    }
+
+    private void report(DesiredFile file, RuntimeException failure) {
+        String code = failure instanceof AttuneException known ? known.code().name() : null;
+        problems.add(
+                new FileProblem(file.path(), FilePreparer.describeRefusal(source.file(file.path()), failure), code));
+    }
+
+    /** Checks again without the invalid files, on which others may depend, and halves a change that exceeds the limits. */
+    private void release(List<PreparedFile> files) {
+        if (files.isEmpty()) return;
+        List<FileEdit> items = files.stream()
+                .filter(PreparedFile::needsChange)
+                .map(PreparedFile::toItem)
+                .toList();
+        Batch batch = new Batch(items, metadata, Clearance.FULL);
+        WritePipeline.CheckedBatch result = pipeline.prepareValidEdits(batch);
+        PlannedWrites checked = result.writes();
+        List<PreparedFile> accepted = new ArrayList<>();
+        for (PreparedFile each : files) {
+            AttuneException failure = checked.failures().get(each.file());
+            if (failure == null) accepted.add(each);
+            else report(each.desired(), failure);
+        }
+        if (accepted.size() < files.size()) {
+            release(accepted);
+            return;
+        }
+        List<Operation> writes = new ArrayList<>(checked.operations());
+        writes.addAll(SettingsEdit.planWrites(
+                source.environment(), files.stream().map(PreparedFile::toEdit).toList()));
+        Operation.Txn txn = new Operation.Txn(checked.conditions(), writes, List.of());
+        int half = files.size() / 2;
+        if (half > 0 && !fits(files, txn)) {
+            release(files.subList(0, half));
+            release(files.subList(half, files.size()));
+            return;
+        }
+        Futures.await(keyspace.write(new Command.Mutate(null, txn)));
+        valid.add(new ValidChange(
+                files.stream().map(each -> each.desired().path()).toList(),
+                result.policy().map(PolicyRollout::policy).orElse("")));
+    }
+
+    private static boolean fits(List<PreparedFile> files, Operation.Txn txn) {
+        long contents = files.stream().mapToLong(each -> each.content().size()).sum();
+        long records = files.stream()
+                .mapToLong(each -> RECORD_BYTES + 3L * each.file().toString().length())
+                .sum();
+        return contents <= Change.BYTES_MAX && TxnWriter.estimateBytes(txn) + records <= StagedTxn.BYTES_MAX;
+    }
+}

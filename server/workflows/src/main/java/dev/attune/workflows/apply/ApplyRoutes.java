@@ -1,0 +1,99 @@
+package dev.attune.workflows.apply;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.apply.DriftRequest;
+import dev.attune.api.apply.DriftResponse;
+import dev.attune.api.apply.DryRunRequest;
+import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.apply.FileSource;
+import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.apply.WithdrawnChanges;
+import dev.attune.http.Reply;
+import dev.attune.http.Request;
+import dev.attune.http.Route;
+import dev.attune.http.RouteTable;
+import dev.attune.http.Routes;
+import dev.attune.services.files.FileRequests;
+import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DeliveryStatus;
+
+/** Serves the steps of {@code attune apply}. */
+public final class ApplyRoutes implements Routes {
+    private static final String SOURCE = "/api/v1/envs/{env}/sources/{source}";
+
+    private final ApplyService service;
+
+    public ApplyRoutes(ApplyService service) {
+        this.service = service;
+    }
+
+    @Override
+    public void mount(RouteTable table) {
+        table.add(Route.get(
+                        SOURCE,
+                        Permission.READ,
+                        "getSource",
+                        request -> Reply.json(200, service.read(request.principal(), source(request))))
+                .needs(Verb.READ)
+                .returns(200, SourceState.class)
+                .summary("Lists the files that a source manages and the changes that it tracks."));
+        table.add(FileRequests.onFile(Route.get(
+                        FileRequests.FILE + "/source",
+                        Permission.READ,
+                        "getFileSource",
+                        request -> Reply.json(
+                                200, service.findSource(request.principal(), FileRequests.coordinate(request)))))
+                .needs(Verb.READ)
+                .returns(200, FileSource.class)
+                .summary("The source that applies a file, and the emergency releases that it must not undo."));
+        table.add(post("/compare", "compareSource", DriftRequest.class, service::compare)
+                .returns(200, DriftResponse.class)
+                .summary("Compares files with their current releases. Changes nothing."));
+        table.add(post("/dry-run", "dryRunSource", DryRunRequest.class, service::dryRun)
+                .returns(200, DryRunResponse.class)
+                .summary("Validates a series of changes, each as if the earlier ones were released. Changes nothing."));
+        table.add(post("/vote", "voteOnSource", DryRunRequest.class, service::vote)
+                .returns(200, VoteResponse.class)
+                .summary("Asks the running instances to validate the result of a series of changes. Changes nothing."));
+        table.add(
+                DeliveryStatus.declareOn(
+                                post("/changes", "submitSourceChange", SourceChangeRequest.class, service::submit))
+                        .returns(200, SourceChange.class)
+                        .returns(202, SourceChange.class)
+                        .summary(
+                                "Submits files and their settings as one change, or returns the same change if it is waiting."));
+        table.add(post("", "updateSource", SourceUpdate.class, service::update)
+                .returns(200, WithdrawnChanges.class)
+                .summary("Updates which files a source manages, and withdraws its obsolete changes."));
+    }
+
+    @FunctionalInterface
+    private interface Step<T> {
+        Object run(Principal caller, SourceRef source, T body);
+    }
+
+    private static <T extends Record> Route post(String suffix, String operation, Class<T> type, Step<T> step) {
+        return Route.post(
+                        SOURCE + suffix,
+                        Permission.PUBLISH,
+                        operation,
+                        request -> toReply(step.run(request.principal(), source(request), request.json(type))))
+                .body(Route.BODY_BYTES_CAP)
+                .needs(Verb.EDIT)
+                .accepts(type);
+    }
+
+    private static Reply toReply(Object result) {
+        return result instanceof Delivered<?> delivered ? delivered.toReply() : Reply.json(200, result);
+    }
+
+    private static SourceRef source(Request request) {
+        return FileRequests.checked(() -> new SourceRef(request.path("env"), request.path("source")));
+    }
+}

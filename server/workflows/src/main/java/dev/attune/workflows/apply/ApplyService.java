@@ -1,0 +1,297 @@
+package dev.attune.workflows.apply;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.apply.DriftRequest;
+import dev.attune.api.apply.DriftResponse;
+import dev.attune.api.apply.DriftState;
+import dev.attune.api.apply.DryRunRequest;
+import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.apply.FileDrift;
+import dev.attune.api.apply.FileSource;
+import dev.attune.api.apply.ManagedPath;
+import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.apply.WithdrawnChanges;
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeState;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.WriteStrategy;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Release;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.FileRequests;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.secrets.SecretReadLog;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.services.settings.SettingsService;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/**
+ * The steps that make an environment match a source: compare, dry run, submit each change, update the source. A step holds no state
+ * on its node, so any node serves any step. Thread-safe; blocks.
+ */
+public final class ApplyService {
+    private static final int DIFF_BYTES_MAX = 4 << 20;
+
+    private final Keyspace keyspace;
+    private final KeyspaceClient store;
+    private final Function<Keyspace, WritePipeline> pipelines;
+    private final WritePipeline pipeline;
+    private final DeclaredValues declared;
+    private final Secrets secrets;
+    private final SettingsService settings;
+    private final SourceChanges changes;
+    private final Audit audit;
+    private final SecretReadLog secretReads;
+
+    /** @param pipelines creates a pipeline on a keyspace, because a dry run must share no cache with real writes */
+    public ApplyService(
+            Keyspace keyspace,
+            Function<Keyspace, WritePipeline> pipelines,
+            DeclaredValues declared,
+            Secrets secrets,
+            SettingsService settings,
+            ChangeService changes,
+            Audit audit) {
+        this.keyspace = keyspace;
+        this.store = new KeyspaceClient(keyspace);
+        this.pipelines = pipelines;
+        this.pipeline = pipelines.apply(keyspace);
+        this.declared = declared;
+        this.secrets = secrets;
+        this.settings = settings;
+        this.audit = audit;
+        this.secretReads = new SecretReadLog(store, audit);
+        this.changes = new SourceChanges(store, changes);
+    }
+
+    /** Returns the files and changes of a source, as far as the caller may see them. An unknown source has none. */
+    public SourceState read(Principal caller, SourceRef source) {
+        caller.require(List.of(Verb.READ), source.environment(), "", "");
+        List<KeyValue> records = store.range(ManagedFile.all(source.environment()), ReadLevel.LINEARIZABLE);
+        List<SourceChanges.Tracked> tracked = changes.list(caller, source, "");
+        List<ManagedPath> files = new ArrayList<>();
+        for (KeyValue each : records) {
+            ManagedFile managed = ManagedFile.decode(each);
+            String path = ManagedFile.pathOf(each.key());
+            if (managed.source().equals(source.name()) && caller.rights().allows(Verb.READ, source.file(path)))
+                files.add(new ManagedPath(path, managed.origin()));
+        }
+        return new SourceState(
+                files,
+                tracked.stream().map(SourceChanges.Tracked::id).toList(),
+                EmergencyValues.list(store, source.environment(), ReadLevel.STALE).keySet().stream()
+                        .filter(file -> caller.rights().allows(Verb.READ, file))
+                        .map(file -> file.application() + "/" + file.cluster() + "/" + file.file())
+                        .sorted()
+                        .toList());
+    }
+
+    /** Returns the source that manages a file, and its protected emergency values. */
+    public FileSource findSource(Principal caller, Coordinate file) {
+        caller.require(file, Verb.READ);
+        ManagedFile managed = ManagedFile.decode(
+                store.one(ManagedFile.key(file), ReadLevel.LINEARIZABLE).orElse(null));
+        EmergencyValues emergency =
+                EmergencyValues.list(store, file.environment(), ReadLevel.STALE).get(file);
+        List<EmergencyValues.Entry> entries = emergency == null
+                ? List.of()
+                : new Transactions(store).run(view -> {
+                    FileSnapshot snapshot = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file);
+                    return emergency.findCurrent(
+                            snapshot.format(), snapshot.current() == 0 ? null : snapshot.readCurrentContent());
+                });
+        return new FileSource(
+                ApiValues.emptyToNull(managed.source()),
+                ApiValues.emptyToNull(managed.origin()),
+                entries.stream().map(EmergencyValues.Entry::key).distinct().toList());
+    }
+
+    /** Compares files with their current releases. Writes nothing. */
+    public DriftResponse compare(Principal caller, SourceRef source, DriftRequest request) {
+        caller.require(List.of(Verb.EDIT), source.environment(), "", "");
+        requireCount(request.files(), DriftRequest.FILES_PER_REQUEST);
+        AtomicLong diffBytes = new AtomicLong();
+        ReadLevel level = catchUp(source);
+        FilePreparer preparer =
+                new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from());
+        List<FileDrift> found = request.files().stream()
+                .map(desired -> {
+                    try {
+                        PreparedFile file = preparer.prepare(desired);
+                        boolean adopts = declared.adoptsTunedValue(file.file(), FilePreparer.decode(desired), level);
+                        return file.toDrift(
+                                file.needsRelease()
+                                        && diffBytes.addAndGet(
+                                                        (long) file.current().size()
+                                                                + file.content().size())
+                                                <= DIFF_BYTES_MAX,
+                                adopts);
+                    } catch (RuntimeException failure) {
+                        return new FileDrift(
+                                desired.path(),
+                                DriftState.REFUSED.name(),
+                                0,
+                                false,
+                                "",
+                                null,
+                                null,
+                                FilePreparer.describeRefusal(source.file(desired.path()), failure),
+                                null);
+                    }
+                })
+                .toList();
+        return new DriftResponse(found);
+    }
+
+    /** Applies every check of a release to a series of changes. Writes nothing. */
+    public DryRunResponse dryRun(Principal caller, SourceRef source, DryRunRequest request) {
+        caller.require(List.of(Verb.EDIT), source.environment(), "", "");
+        request.changes().forEach(each -> requireCount(each, Change.FILES_MAX));
+        EnvironmentSettings all = settings.environment(caller, source.environment());
+        for (List<DesiredFile> change : request.changes()) {
+            if (!request.release() || source.selectRules(all, change).approvals() > 0) continue;
+            all.requireNotFrozen(audit.millis());
+            change.forEach(each -> caller.require(source.file(each.path()), Verb.RELEASE));
+        }
+        return startDryRun(caller, source, request, catchUp(source)).run(request.changes());
+    }
+
+    /** Returns what the running instances say about the valid files of a series of changes. They run only checks without side effects. */
+    public VoteResponse vote(Principal caller, SourceRef source, DryRunRequest request) {
+        caller.require(List.of(Verb.EDIT), source.environment(), "", "");
+        request.changes().forEach(each -> requireCount(each, Change.FILES_MAX));
+        EnvironmentSettings rules = settings.environment(caller, source.environment());
+        if (rules.delivery().strategyAt(store.compatibilityLevel()) == WriteStrategy.IMMEDIATE)
+            return DryRunVote.unchecked("the environment's strategy is immediate")
+                    .toResponse();
+        ReadLevel level = catchUp(source);
+        ApplyDryRun dryRun = startDryRun(caller, source, request, level);
+        dryRun.run(request.changes());
+        return pipeline.voteOnDryRun(source.environment(), dryRun.listWrites(), Math.max(1, level.minRevision()))
+                .toResponse();
+    }
+
+    private ApplyDryRun startDryRun(Principal caller, SourceRef source, DryRunRequest request, ReadLevel level) {
+        FilePreparer preparer =
+                new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from());
+        DryRunKeyspace dry = new DryRunKeyspace(keyspace, level);
+        return new ApplyDryRun(dry, pipelines.apply(dry), audit, preparer, caller, source);
+    }
+
+    /** Submits these files and their settings as one change. Settings that concern no release are stored afterwards. Idempotent while the change waits. */
+    public Delivered<SourceChange> submit(Principal caller, SourceRef source, SourceChangeRequest request) {
+        caller.require(List.of(Verb.EDIT), source.environment(), "", "");
+        requireCount(request.files(), Change.FILES_MAX);
+        if (request.message().length() > Release.MESSAGE_LENGTH_MAX / 2)
+            throw FileRequests.invalid("message: too long");
+        ReadLevel level = catchUp(source);
+        FilePreparer preparer =
+                new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from());
+        List<PreparedFile> prepared =
+                request.files().stream().map(preparer::prepareRetained).toList();
+        for (PreparedFile each : prepared)
+            secretReads.recordCopy(
+                    caller,
+                    ApiValues.orEmpty(request.from()),
+                    each.file(),
+                    each.effects().copiedSecrets());
+        EnvironmentSettings rules =
+                source.selectRules(settings.environment(caller, source.environment()), request.files());
+        prepared.forEach(each -> each.checkSettings(settings, caller, rules));
+        boolean releasesContent = prepared.stream().anyMatch(PreparedFile::needsRelease);
+        List<PreparedFile> files = prepared.stream()
+                .map(each -> each.defersSettings(rules, releasesContent) ? each : each.withoutSettings())
+                .filter(PreparedFile::needsChange)
+                .toList();
+
+        Delivered<SourceChange> submitted = files.isEmpty()
+                ? Delivered.atOnce(new SourceChange("", ChangeState.RELEASED.name(), "", false))
+                : changes.submit(caller, source, request, files, rules.approvals() > 0 ? request.rollout() : null);
+        for (PreparedFile each : prepared) {
+            if (!each.defersSettings(rules, releasesContent)) each.storeSettings(settings, caller, rules);
+            preparer.settleEmergency(each);
+            declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
+        }
+        return submitted;
+    }
+
+    /** Updates which files a source manages, and withdraws its obsolete changes. */
+    public WithdrawnChanges update(Principal caller, SourceRef source, SourceUpdate update) {
+        caller.require(List.of(Verb.EDIT), source.environment(), "", "");
+        Map<Coordinate, Optional<String>> origins = new LinkedHashMap<>();
+        update.forget().forEach(path -> origins.put(source.file(path), Optional.empty()));
+        update.adopt().forEach(each -> origins.put(source.file(each.path()), Optional.of(each.origin())));
+        origins.keySet().forEach(file -> caller.require(file, Verb.EDIT));
+        List<SourceChanges.Tracked> tracked = changes.list(caller, source, "");
+        List<SourceChanges.Tracked> obsolete = tracked.stream()
+                .filter(each -> each.state() != ChangeState.RELEASING
+                        && !update.keepChanges().contains(each.id()))
+                .toList();
+        List<Operation> operations = new ArrayList<>();
+        obsolete.forEach(each -> operations.add(Operation.Delete.of(each.key())));
+        if (!origins.isEmpty())
+            operations.add(audit.record(
+                    caller.name(),
+                    "source.update",
+                    source.toString(),
+                    update.adopt().size() + " files adopted, " + update.forget().size() + " forgotten"));
+        origins.forEach((file, origin) -> operations.addAll(planOwnership(source, file, origin)));
+        List<String> withdrawn = changes.withdraw(caller, source, obsolete);
+        write(operations);
+        // A source adopts the files that it has unchanged.
+        EmergencyValues.list(store, source.environment(), ReadLevel.STALE).forEach((file, emergency) -> {
+            if (origins.getOrDefault(file, Optional.empty()).isPresent()) emergency.settleAll(store);
+        });
+        return new WithdrawnChanges(withdrawn);
+    }
+
+    private List<Operation> planOwnership(SourceRef source, Coordinate file, Optional<String> origin) {
+        Optional<KeyValue> found = store.one(ManagedFile.key(file), ReadLevel.STALE);
+        ManagedFile stored = ManagedFile.decode(found.orElse(null));
+        if (origin.isPresent())
+            return List.of(new ManagedFile(source.name(), origin.get(), stored.author(), stored.secrets()).put(file));
+        return stored.source().equals(source.name()) ? List.of(Operation.Delete.of(ManagedFile.key(file))) : List.of();
+    }
+
+    private void write(List<Operation> operations) {
+        if (!operations.isEmpty()) store.run(new Operation.Txn(List.of(), operations, List.of()));
+    }
+
+    /** Asks the majority once, so that the many reads of a request can be local. */
+    private ReadLevel catchUp(SourceRef source) {
+        KeyspaceClient.Found found =
+                store.found(Operation.Range.of(KeyRange.key(source.changeKey(""))), ReadLevel.LINEARIZABLE);
+        return ReadLevel.atLeast(found.revision());
+    }
+
+    private static void requireCount(List<DesiredFile> files, int max) {
+        if (files.isEmpty() || files.size() > max)
+            throw FileRequests.invalid("files: " + files.size() + " (expected: 1.." + max + ")");
+    }
+}

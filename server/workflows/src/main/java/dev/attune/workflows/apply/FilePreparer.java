@@ -1,0 +1,273 @@
+package dev.attune.workflows.apply;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.apply.DesiredSettings;
+import dev.attune.api.apply.DriftState;
+import dev.attune.config.edit.SecretComparison;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.RolloutLock;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.http.memory.RequestMemory;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.FileRequests;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.secrets.SecretTransfer;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.store.StagedTxn;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Compares desired files with the stored ones, for one request. */
+final class FilePreparer {
+    private static final Set<ErrorCode> REFUSALS =
+            Set.of(ErrorCode.INVALID_ARGUMENT, ErrorCode.TOO_LARGE, ErrorCode.FAILED_PRECONDITION);
+
+    private final KeyspaceClient reads;
+    private final ReadLevel level;
+    private final WritePipeline pipeline;
+    private final DeclaredValues tuning;
+    private final Secrets secrets;
+    private final Principal caller;
+    private final SourceRef source;
+    private final String from;
+    private final Map<Coordinate, EmergencyValues> emergencies;
+    private long currentBytes;
+    // Settings, fingerprints of secrets, and what encryption adds to the contents.
+    private long addedBytes;
+
+    FilePreparer(
+            KeyspaceClient reads,
+            ReadLevel level,
+            WritePipeline pipeline,
+            DeclaredValues tuning,
+            Secrets secrets,
+            Principal caller,
+            SourceRef source,
+            @Nullable String from) {
+        this.reads = reads;
+        this.level = level;
+        this.pipeline = pipeline;
+        this.tuning = tuning;
+        this.secrets = secrets;
+        this.caller = caller;
+        this.source = source;
+        this.emergencies = EmergencyValues.list(reads, source.environment(), level);
+        this.from = from == null ? source.environment() : FileRequests.name("from", from);
+    }
+
+    /** Returns why a file is invalid. Throws a failure again that is not about the file. */
+    static String describeRefusal(Coordinate file, RuntimeException failure) {
+        if (!(failure instanceof AttuneException known) || !REFUSALS.contains(known.code())) throw failure;
+        String message = String.valueOf(known.getMessage());
+        String prefix = file + ": ";
+        return message.startsWith(prefix) ? message.substring(prefix.length()) : message;
+    }
+
+    /** Fails if the content is invalid, and with {@code CONFLICT} if the file's base is not current. */
+    PreparedFile prepare(DesiredFile desired) {
+        Coordinate file = source.file(desired.path());
+        caller.require(file, Verb.EDIT);
+        List<Bytes> keys = List.of(
+                FileKeys.pointer(file),
+                FileSettings.key(file.environment(), file.application(), file.file()),
+                ManagedFile.key(file));
+        List<KeyValue> found = reads.keys(keys, level);
+        addedBytes += measure(found.get(1)) + 3 * measure(found.get(2));
+        Optional<Pointer> pointer = Optional.ofNullable(found.get(0)).map(Pointer::decode);
+        FileSettings settings = Optional.ofNullable(found.get(1))
+                .map(each -> FileSettings.decode(each.value()))
+                .orElse(FileSettings.NONE);
+        long base = pointer.map(Pointer::stable).orElse(0L);
+        if (desired.base() != null && desired.base() != base)
+            throw new AttuneException(ErrorCode.CONFLICT, file + " was modified after the plan was made.");
+        Optional<StoredRelease> current = readRelease(file, base);
+        return compare(
+                desired,
+                new Stored(file, pointer.map(Pointer::hold), current, settings, ManagedFile.decode(found.get(2))));
+    }
+
+    /** Prepares a file that the caller retains. Fails with {@code TOO_LARGE} once the replaced contents take too much memory. */
+    PreparedFile prepareRetained(DesiredFile desired) {
+        if (currentBytes > StagedTxn.BYTES_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "One change can replace or delete " + StagedTxn.BYTES_MAX
+                            + " bytes. Split the change: use apply with --exclude, or delete some files first.");
+        if (addedBytes > StagedTxn.BYTES_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "The settings and encrypted secrets of one change exceed " + StagedTxn.BYTES_MAX
+                            + " bytes. Split the change: use apply with --exclude.");
+        long before = addedBytes;
+        PreparedFile file = prepare(desired);
+        RequestMemory.announce(addedBytes - before);
+        return file;
+    }
+
+    private static long measure(@Nullable KeyValue stored) {
+        return stored == null ? 0 : stored.value().size();
+    }
+
+    private record Stored(
+            Coordinate file,
+            Optional<RolloutLock> rollout,
+            Optional<StoredRelease> current,
+            FileSettings settings,
+            ManagedFile managed) {}
+
+    private PreparedFile compare(DesiredFile desired, Stored stored) {
+        Coordinate file = stored.file;
+        FileSettings settings = merge(stored.settings, desired.settings());
+        Format format = settings.formatOf(file.file()).requireAllowedFor(file.file());
+        String base64 = desired.base64();
+        Bytes given = decode(desired);
+        Bytes current = stored.current.map(each -> each.release().text()).orElse(Bytes.EMPTY);
+        currentBytes += current.size();
+        long base = stored.current.map(each -> each.release().number()).orElse(0L);
+        SecretMatcher matcher = new SecretMatcher(secrets, file, caller, stored.managed);
+        BiFunction<DriftState, Bytes, PreparedFile> result = (state, content) -> new PreparedFile(
+                desired,
+                file,
+                state,
+                content,
+                base,
+                current,
+                settings,
+                stored.settings,
+                stored.managed.source(),
+                matcher,
+                PreparedFile.Effects.NONE);
+        if (base64 == null) {
+            DriftState state =
+                    stored.rollout.filter(each -> each.release() == 0).isPresent()
+                            ? DriftState.RELEASING
+                            : DriftState.DELETED;
+            return result.apply(base == 0 && stored.rollout.isEmpty() ? DriftState.SAME : state, given);
+        }
+        boolean sameFormat = stored.current
+                .filter(each -> each.formatOf(file.file()) == format)
+                .isPresent();
+        if (sameFormat && given.equals(current)) return result.apply(DriftState.SAME, given);
+        SecretTransfer transfer = from.equals(file.environment())
+                ? new SecretTransfer(given, Map.of(), List.of())
+                : SecretTransfer.plan(
+                        secrets, file, format, given, current, secret -> !Boolean.TRUE.equals(desired.omitSecrets()));
+        // A repeated run must recognize the empty secrets of its waiting change.
+        transfer.unset().values().forEach(matcher::addSupplied);
+        Document encrypted = encrypt(file, format, transfer.content(), matcher);
+        stored.current.ifPresent(release -> requireSecretsKept(desired, release, encrypted));
+        Bytes declared = matcher.reuse(encrypted.bytes(), current);
+        addedBytes += 2L * Math.max(0, declared.size() - given.size());
+
+        Optional<StoredRelease> incoming =
+                readRelease(file, stored.rollout.map(RolloutLock::release).orElse(0L));
+        Bytes content = sameFormat ? tuning.preview(file, declared, level) : declared;
+        if (sameFormat && content.equals(current)) return result.apply(DriftState.SAME, content);
+        if (incoming.map(each -> each.release().text())
+                .filter(text -> matcher.reuse(content, text).equals(text))
+                .isPresent()) return result.apply(DriftState.RELEASING, content);
+        PreparedFile changed = result.apply(base == 0 ? DriftState.NEW : DriftState.CHANGED, content);
+        return changed.with(findEffects(changed, format, transfer));
+    }
+
+    /** Fails if the content undoes an emergency release without permission. A file without an origin is only being validated. */
+    private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
+        List<String> warnings = new ArrayList<>();
+        EmergencyValues emergency = emergencies.get(file.file());
+        if (emergency != null && file.desired().origin() != null)
+            emergency
+                    .checkUndo(
+                            format,
+                            file.base() == 0 ? null : file.current(),
+                            file.content(),
+                            ApiValues.orEmpty(file.desired().undoEmergency()),
+                            pipeline.compatibilityLevel())
+                    .ifPresent(warnings::add);
+        transfer.describeUnset().ifPresent(warnings::add);
+        if (!transfer.copied().isEmpty())
+            warnings.add("copies secrets of " + from + ": " + String.join(", ", transfer.copied()));
+        return new PreparedFile.Effects(warnings, transfer.copied());
+    }
+
+    /** Ends the protection of the emergency values that the source has too. */
+    void settleEmergency(PreparedFile file) {
+        EmergencyValues emergency = emergencies.get(file.file());
+        if (emergency != null && file.desired().origin() != null)
+            emergency.settle(reads, file.settings().formatOf(file.file().file()), file.content());
+    }
+
+    /** Returns the desired content; empty for a deletion. */
+    static Bytes decode(DesiredFile desired) {
+        String base64 = desired.base64();
+        return base64 == null
+                ? Bytes.EMPTY
+                : FileRequests.checked(() -> Bytes.wrap(Base64.getDecoder().decode(base64)));
+    }
+
+    private Document encrypt(Coordinate file, Format format, Bytes given, SecretMatcher matcher) {
+        Document encrypted = pipeline.encryptSecrets(
+                file,
+                format,
+                format == Format.BINARY && !SecretSyntax.isOneEncryptedValue(given)
+                        ? given
+                        : secrets.reencryptFrom(from, file, given, caller.rights(), matcher::addSupplied),
+                false,
+                level);
+        encrypted.suppliedSecrets().forEach(matcher::addSupplied);
+        return encrypted;
+    }
+
+    /** The server may hold the only copy of a secret, and a source that has never had it would delete it with any change. A file without an origin is only being validated. */
+    private void requireSecretsKept(DesiredFile desired, StoredRelease current, Document next) {
+        if (!pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.SECRETS_NAMED)
+                || desired.origin() == null
+                || !SecretSyntax.mayHaveEncrypted(current.release().text())) return;
+        for (String key : new SecretComparison(current.parse(next.file(), NodeLimits.parsing()), next).findMissing())
+            if (!ApiValues.orEmpty(desired.deleteSecrets()).contains(key))
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "The source lacks the secret " + key + " (expected: the key with the value " + SecretSyntax.MARK
+                                + " to keep it, or attune apply --delete-secret " + key + ")");
+    }
+
+    private Optional<StoredRelease> readRelease(Coordinate file, long number) {
+        if (number == 0) return Optional.empty();
+        return reads.one(FileKeys.release(file, number), level).map(StoredRelease::decode);
+    }
+
+    private static FileSettings merge(FileSettings stored, @Nullable DesiredSettings desired) {
+        if (desired == null) return stored;
+        return FileRequests.checked(() -> new FileSettings(
+                Objects.requireNonNullElse(desired.shared(), stored.shared()),
+                        Objects.requireNonNullElse(desired.owner(), stored.owner()),
+                Objects.requireNonNullElse(desired.tags(), stored.tags()),
+                        Objects.requireNonNullElse(desired.schema(), stored.schema()),
+                Objects.requireNonNullElse(desired.format(), stored.format()),
+                        Objects.requireNonNullElse(desired.environmentKeys(), stored.environmentKeys())));
+    }
+}

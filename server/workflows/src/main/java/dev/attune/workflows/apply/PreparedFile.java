@@ -1,0 +1,187 @@
+package dev.attune.workflows.apply;
+
+import dev.attune.access.Principal;
+import dev.attune.api.ApiValues;
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.apply.DriftState;
+import dev.attune.api.apply.FileDrift;
+import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.edit.NamedSecrets;
+import dev.attune.config.edit.SecretComparison;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.services.settings.SettingsService;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A desired file with encrypted secrets, together with what is stored.
+ *
+ * @param content the content to release; empty for a deletion
+ * @param base the current release; 0 for none
+ * @param current the content of that release
+ * @param settings the desired settings
+ * @param storedSettings the current settings
+ * @param effects what a release does beyond its diff
+ */
+record PreparedFile(
+        DesiredFile desired,
+        Coordinate file,
+        DriftState state,
+        Bytes content,
+        long base,
+        Bytes current,
+        FileSettings settings,
+        FileSettings storedSettings,
+        String source,
+        SecretMatcher secrets,
+        Effects effects) {
+    /**
+     * What a release does that its diff does not show.
+     *
+     * @param copiedSecrets the secrets whose values come from another environment
+     */
+    record Effects(List<String> warnings, List<String> copiedSecrets) {
+        static final Effects NONE = new Effects(List.of(), List.of());
+    }
+
+    PreparedFile with(Effects found) {
+        return new PreparedFile(
+                desired, file, state, content, base, current, settings, storedSettings, source, secrets, found);
+    }
+
+    boolean needsRelease() {
+        return state != DriftState.SAME && state != DriftState.RELEASING;
+    }
+
+    FileEdit toItem() {
+        return state == DriftState.DELETED
+                ? new FileEdit.Delete(file, base, false)
+                : new FileEdit.PutEncrypted(file, base, content, toEdit().settings(), secrets.supplied());
+    }
+
+    ChangeEdit toEdit() {
+        return new ChangeEdit(
+                file.application(),
+                file.cluster(),
+                file.file(),
+                state == DriftState.DELETED,
+                base,
+                changesSettings() ? new SettingsEdit(storedSettings, settings) : null);
+    }
+
+    boolean changesSettings() {
+        return !settings.equals(storedSettings);
+    }
+
+    /** Returns whether the settings need an approval, and so a change even if no content changes. */
+    boolean needsApprovalForSettings(EnvironmentSettings rules) {
+        return rules.approvals() > 0
+                && desired.base64() != null
+                && new SettingsEdit(storedSettings, settings).needsApproval();
+    }
+
+    /** Returns whether the settings belong in the change, which is planned with them. */
+    boolean defersSettings(EnvironmentSettings rules, boolean releasesContent) {
+        boolean mayAffectOthers = releasesContent && new SettingsEdit(storedSettings, settings).needsApproval();
+        return needsApprovalForSettings(rules) || (desired.base64() != null && (needsRelease() || mayAffectOthers));
+    }
+
+    /** Fails if the caller could not store the settings directly, unless they wait for an approval. */
+    void checkSettings(SettingsService service, Principal caller, EnvironmentSettings rules) {
+        if (changesSettings() && !needsApprovalForSettings(rules)) service.requireAllowed(caller, file, settings);
+    }
+
+    /** Stores the settings unless they need an approval, and returns what remains to be done. */
+    PreparedFile storeSettings(SettingsService service, Principal caller, EnvironmentSettings rules) {
+        if (!changesSettings() || needsApprovalForSettings(rules)) return this;
+        service.put(caller, file.environment(), file.application(), file.file(), settings);
+        return withoutSettings();
+    }
+
+    /** Returns the file as if its settings were not to change. */
+    PreparedFile withoutSettings() {
+        return new PreparedFile(
+                desired, file, state, content, base, current, settings, settings, source, secrets, effects);
+    }
+
+    /** Returns whether the content or the remaining settings need a change. */
+    boolean needsChange() {
+        return needsRelease() || (state == DriftState.SAME && changesSettings());
+    }
+
+    /** Returns a warning if the source has a secret in plaintext, or names one that has no value yet; otherwise an empty string. */
+    private String warnOfSecrets() {
+        Bytes given = FilePreparer.decode(desired);
+        Optional<String> warning = Optional.empty();
+        try {
+            if (state == DriftState.NEW && NamedSecrets.mayOccurIn(given))
+                warning = NamedSecrets.list(parse(given)).stream()
+                        .findFirst()
+                        .map(key -> "the secret " + key + " is empty until you run: attune set " + file + " " + key
+                                + " -f -");
+            else if (state != DriftState.DELETED && SecretSyntax.mayHaveEncrypted(current))
+                warning = new SecretComparison(parse(current), parse(given))
+                        .findPlaintext().stream()
+                                .findFirst()
+                                .map(key -> "the source has the secret " + key
+                                        + " in plaintext; to keep the value on the server, write only "
+                                        + SecretSyntax.MARK);
+        } catch (InvalidDocumentException e) {
+            // The format has changed, or the whole file is marked.
+        }
+        return warning.orElse("");
+    }
+
+    private Document parse(Bytes version) {
+        return Document.stored(file.file(), settings.formatOf(file.file()), version, NodeLimits.parsing());
+    }
+
+    /** Returns the diff's two sides with masked secrets, unless they are binary or {@code withContents} is false. */
+    FileDrift toDrift(boolean withContents, boolean adoptsTunedValue) {
+        // There is nothing to release, but the file must be submitted for the value to be recorded.
+        if (adoptsTunedValue && state == DriftState.SAME)
+            return new FileDrift(
+                    desired.path(),
+                    state.name(),
+                    base,
+                    true,
+                    source,
+                    null,
+                    null,
+                    "a tuned value becomes the declared value",
+                    null);
+        String warning = ApiValues.emptyToNull(warnOfSecrets());
+        List<String> others = ApiValues.emptyToNull(effects.warnings);
+        if (!withContents || !needsRelease() || settings.formatOf(file.file()) == Format.BINARY)
+            return new FileDrift(
+                    desired.path(), state.name(), base, changesSettings(), source, null, null, warning, others);
+        String before = TextFile.shown(current);
+        Set<String> unchanged = Set.copyOf(Secrets.tokens(before));
+        String after = SecretSyntax.ENCRYPTED
+                .matcher(TextFile.shown(content))
+                .replaceAll(match -> SecretSyntax.MASK + (unchanged.contains(match.group()) ? "" : " (new secret)"));
+        return new FileDrift(
+                desired.path(),
+                state.name(),
+                base,
+                changesSettings(),
+                source,
+                Secrets.mask(before),
+                after,
+                warning,
+                others);
+    }
+}

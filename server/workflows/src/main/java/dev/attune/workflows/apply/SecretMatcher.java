@@ -1,0 +1,99 @@
+package dev.attune.workflows.apply;
+
+import dev.attune.access.Principal;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
+import dev.attune.services.secrets.Secrets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes unchanged secrets, although each encryption gives another ciphertext. A match confirms a guess, so a stored secret is
+ * compared only if the caller may read it or supplied it. Not thread-safe.
+ */
+final class SecretMatcher {
+    private final Secrets secrets;
+    private final Coordinate file;
+    private final Principal caller;
+    private final Set<String> suppliedEarlier;
+    private final Set<String> supplied = new HashSet<>();
+
+    SecretMatcher(Secrets secrets, Coordinate file, Principal caller, ManagedFile managed) {
+        this.secrets = secrets;
+        this.file = file;
+        this.caller = caller;
+        this.suppliedEarlier = managed.author().equals(caller.name()) ? Set.copyOf(managed.secrets()) : Set.of();
+    }
+
+    /** Records a ciphertext whose plaintext the caller supplied in this request, and returns it. */
+    String addSupplied(String ciphertext) {
+        supplied.add(ciphertext);
+        return ciphertext;
+    }
+
+    Set<String> supplied() {
+        return Set.copyOf(supplied);
+    }
+
+    private static List<String> ciphertexts(Bytes content) {
+        return Secrets.tokens(TextFile.shown(content));
+    }
+
+    /** Returns the content with the ciphertexts of a stored content wherever the plaintexts are equal. */
+    Bytes reuse(Bytes content, Bytes stored) {
+        if (supplied.isEmpty()) return content;
+        Set<String> givenEncrypted = new HashSet<>(ciphertexts(content));
+        givenEncrypted.removeAll(supplied);
+        Map<Bytes, Deque<String>> byPlaintext = new HashMap<>();
+        for (String each : ciphertexts(stored))
+            if (!givenEncrypted.contains(each) && (wasSupplied(each) || !Secrets.isMasked(file, each, caller.rights())))
+                decrypt(each).ifPresent(plaintext -> byPlaintext
+                        .computeIfAbsent(plaintext, key -> new ArrayDeque<>())
+                        .add(each));
+        TextFile decoded = Documents.read(content);
+        return decoded.encoded(SecretSyntax.ENCRYPTED
+                .matcher(decoded.text())
+                .replaceAll(match -> !supplied.contains(match.group())
+                        ? match.group()
+                        : decrypt(match.group())
+                                .map(byPlaintext::get)
+                                .map(Deque::poll)
+                                .map(this::addSupplied)
+                                .orElse(match.group())));
+    }
+
+    /** Returns the fingerprints of the secrets in a new and in the current content whose plaintext the caller supplied. */
+    List<String> findSupplied(Bytes content, Bytes current) {
+        return Stream.concat(
+                        ciphertexts(content).stream().filter(supplied::contains),
+                        ciphertexts(current).stream().filter(this::wasSupplied))
+                .map(ManagedFile::fingerprint)
+                .distinct()
+                .toList();
+    }
+
+    private boolean wasSupplied(String ciphertext) {
+        return suppliedEarlier.contains(ManagedFile.fingerprint(ciphertext));
+    }
+
+    private Optional<Bytes> decrypt(String ciphertext) {
+        try {
+            return Optional.of(secrets.revealContent(file, Format.TEXT, Bytes.utf8(ciphertext), null));
+        } catch (AttuneException e) {
+            // A value that cannot be decrypted is replaced, which repairs it.
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package dev.attune.workflows.apply;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeState;
+import dev.attune.config.record.Excerpts;
+import dev.attune.config.record.Records;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Digests;
+import dev.attune.model.config.Release;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ListLimit;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.Delivered;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the changes of a source and tracks them, so that a repeated run finds a waiting change. Thread-safe; blocks. */
+final class SourceChanges {
+
+    private final KeyspaceClient store;
+    private final ChangeService changes;
+
+    SourceChanges(KeyspaceClient store, ChangeService changes) {
+        this.store = store;
+        this.changes = changes;
+    }
+
+    /** The state of a change, and the key that tracks it. Omits the edits, which can be large. */
+    record Tracked(Bytes key, String id, ChangeState state) {}
+
+    /** Finds or creates the change of these files, and takes it as far as its approvals allow. They cover the rollout, if one is given. */
+    Delivered<SourceChange> submit(
+            Principal caller,
+            SourceRef source,
+            SourceChangeRequest request,
+            List<PreparedFile> files,
+            @Nullable StartRolloutRequest rollout) {
+        Bytes edits = Records.write(files.stream().map(PreparedFile::toEdit).toList());
+        String prefix = Digests.sha256(rollout == null ? edits : edits.concat(Records.write(rollout))) + "/";
+        List<Tracked> tracked = list(caller, source, prefix);
+        List<Optional<Change>> matches = tracked.stream()
+                .map(each -> {
+                    Optional<Change> found = read(source, each.id, ReadLevel.STALE);
+                    return found.isEmpty() ? found : match(source, found.get(), files, request.retry());
+                })
+                .toList();
+        Change newest = matches.stream()
+                .flatMap(Optional::stream)
+                .max(Comparator.comparingLong(Change::createdMillis))
+                .orElseGet(() -> create(caller, source, prefix, addWarnings(request.message(), files), files, rollout));
+        Change change = newest.state() == ChangeState.DRAFT
+                ? changes.submit(caller, source.environment(), newest.id())
+                : newest;
+        // The note of an approved change says why an earlier release of it failed.
+        boolean releasable = change.state() == ChangeState.APPROVED
+                && change.dueMillis() == 0
+                && (request.retry() || change.note().isEmpty())
+                && allows(caller, Verb.RELEASE, source, change);
+        // Settings alone give a rollout nothing to deliver.
+        boolean atOnce = request.release() || files.stream().noneMatch(PreparedFile::needsRelease);
+        if (!releasable || !atOnce) return Delivered.atOnce(describe(change, releasable));
+        return changes.release(caller, source.environment(), change.id()).map(released -> describe(released, false));
+    }
+
+    /** Reviewers must see what the diff does not show. */
+    private static String addWarnings(String message, List<PreparedFile> files) {
+        String warnings = files.stream()
+                .flatMap(each -> each.effects().warnings().stream()
+                        .map(warning -> each.desired().path() + ": " + warning))
+                .collect(Collectors.joining("\n"));
+        return warnings.isEmpty()
+                ? message
+                : message + "\n\n" + Excerpts.truncate(warnings, Release.MESSAGE_LENGTH_MAX / 4);
+    }
+
+    private static SourceChange describe(Change change, boolean releasable) {
+        return new SourceChange(change.id(), change.state().name(), change.note(), releasable);
+    }
+
+    private Optional<Change> match(SourceRef source, Change change, List<PreparedFile> files, boolean retry) {
+        boolean counts = change.state().isOpen() || (change.state() == ChangeState.REJECTED && !retry);
+        if (!counts
+                || !change.edits()
+                        .equals(files.stream().map(PreparedFile::toEdit).toList())) return Optional.empty();
+        List<Bytes> keys = IntStream.range(0, files.size())
+                .mapToObj(i -> Change.textKey(source.environment(), change.id(), i))
+                .toList();
+        List<KeyValue> texts = store.keys(keys, ReadLevel.LINEARIZABLE);
+        for (int i = 0; i < files.size(); i++) {
+            KeyValue text = texts.get(i);
+            PreparedFile file = files.get(i);
+            if (text == null
+                    || !file.secrets().reuse(file.content(), text.value()).equals(text.value()))
+                return Optional.empty();
+        }
+        return Optional.of(change);
+    }
+
+    private Change create(
+            Principal caller,
+            SourceRef source,
+            String prefix,
+            String message,
+            List<PreparedFile> files,
+            @Nullable StartRolloutRequest rollout) {
+        List<Operation> records = new ArrayList<>();
+        for (PreparedFile each : files) {
+            String origin = each.desired().origin();
+            if (origin != null)
+                records.add(new ManagedFile(
+                                source.name(),
+                                origin,
+                                caller.name(),
+                                each.secrets().findSupplied(each.content(), each.current()))
+                        .put(each.file()));
+        }
+        List<ChangeService.Text> texts = files.stream()
+                .map(each -> new ChangeService.Text(
+                        each.toEdit(), each.content(), each.secrets().supplied()))
+                .toList();
+        // Checked first, so that a refusal leaves no draft behind.
+        ListLimit.requireRoom(store, records);
+        Change change = changes.create(caller, source.environment(), message, texts, rollout);
+        records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
+        store.run(new Operation.Txn(List.of(), records, List.of()));
+        return change;
+    }
+
+    /** Returns the tracked changes that the caller may edit. */
+    List<Tracked> list(Principal caller, SourceRef source, String prefix) {
+        Operation.Range keys =
+                Operation.Range.of(KeyRange.prefix(source.changeKey(prefix))).withView(Operation.View.KEYS_ONLY);
+        KeyspaceClient.Found found = store.found(keys, ReadLevel.LINEARIZABLE);
+        List<Optional<Tracked>> all = found.keyValues().stream()
+                .map(each -> {
+                    String path = each.key().toUtf8();
+                    return read(source, path.substring(path.lastIndexOf('/') + 1), ReadLevel.atLeast(found.revision()))
+                            .filter(change -> allows(caller, Verb.EDIT, source, change))
+                            .map(change -> new Tracked(each.key(), change.id(), change.state()));
+                })
+                .toList();
+        return all.stream().flatMap(Optional::stream).toList();
+    }
+
+    private Optional<Change> read(SourceRef source, String id, ReadLevel level) {
+        return store.one(Change.key(source.environment(), id), level).map(stored -> Change.decode(stored.value()));
+    }
+
+    /** Withdraws those of the changes that are open, and returns their IDs. */
+    List<String> withdraw(Principal caller, SourceRef source, List<Tracked> obsolete) {
+        List<Tracked> open =
+                obsolete.stream().filter(each -> each.state().isOpen()).toList();
+        return open.stream()
+                .map(each -> changes.withdraw(
+                                caller,
+                                source.environment(),
+                                each.id(),
+                                "superseded by a later state of source " + source.name())
+                        .id())
+                .toList();
+    }
+
+    private static boolean allows(Principal caller, Verb verb, SourceRef source, Change change) {
+        return change.edits().stream()
+                .allMatch(each -> caller.rights().allows(verb, change.file(source.environment(), each)));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.attune.workflows.apply;
+
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
+import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.files.FileRequests;
+import java.util.List;
+
+/** One source of one environment. */
+public record SourceRef(String environment, String name) {
+    public SourceRef {
+        Names.require("environment", environment);
+        Names.require("source", name);
+    }
+
+    /** Returns the file at {@code application/cluster/file}, or fails with {@code INVALID_ARGUMENT}. */
+    Coordinate file(String path) {
+        String[] parts = path.split("/", 3);
+        if (parts.length < 3) throw FileRequests.invalid("path: too short (expected: application/cluster/file)");
+        return FileRequests.checked(() -> new Coordinate(environment, parts[0], parts[1], parts[2]));
+    }
+
+    /** Returns the settings of the environment with the approvals that a change of these files needs. */
+    EnvironmentSettings selectRules(EnvironmentSettings all, List<DesiredFile> files) {
+        return all.forApplications(
+                files.stream().map(each -> file(each.path()).application()).toList());
+    }
+
+    /** Returns a key, or a prefix of keys, under which the source tracks its changes. */
+    Bytes changeKey(String suffix) {
+        return SystemKeys.of("apply/change/" + this + "/" + suffix);
+    }
+
+    @Override
+    public String toString() {
+        return environment + "/" + name;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.attune.workflows.bulk;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Verb;
+import dev.attune.api.files.ExposedReleases;
+import dev.attune.api.files.PurgeResponse;
+import dev.attune.api.files.RetentionResponse;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.transfer.ImportCheckResponse;
+import dev.attune.api.transfer.SearchResponse;
+import dev.attune.http.ApiHeader;
+import dev.attune.http.Reply;
+import dev.attune.http.Request;
+import dev.attune.http.Route;
+import dev.attune.http.RouteTable;
+import dev.attune.http.Routes;
+import dev.attune.services.files.FileRequests;
+import dev.attune.services.search.FileSearch;
+import dev.attune.services.transfer.EnvironmentExporter;
+
+/** Search, export and retention over HTTP. */
+public final class BulkFileRoutes implements Routes {
+    private final BulkFileService service;
+
+    public BulkFileRoutes(BulkFileService service) {
+        this.service = service;
+    }
+
+    @Override
+    public void mount(RouteTable table) {
+        table.add(Route.get("/api/v1/search", Permission.READ, "search", this::search)
+                .needs(Verb.READ)
+                .query("q", "text to find in names, keys, values and lines, in any letter case")
+                .query("env", "only this environment")
+                .query("app", "only this application")
+                .query("tag", "only files with this tag")
+                .query("owner", "only files of this owner")
+                .returns(200, SearchResponse.class)
+                .summary("Finds keys and values in the current files that the caller may see; at most 200 hits."));
+        table.add(Route.get("/api/v1/envs/{env}/export", Permission.READ, "exportEnvironment", this::export)
+                .needs(Verb.READ)
+                .query("app", "only this application")
+                .query("settings", "true: also attune.json, with the settings of the files and of the environment")
+                .returns(200, "application/zip")
+                .headers(ApiHeader.FILES)
+                .summary("The current files as a zip: application/cluster/file; secret values stay sealed."));
+        table.add(Route.post("/api/v1/envs/{env}/import/check", Permission.PUBLISH, "checkImport", this::checkImport)
+                .heavy()
+                .body(Route.BODY_BYTES_CAP)
+                .needs(Verb.EDIT)
+                .accepts(ImportCheckRequest.class)
+                .returns(200, ImportCheckResponse.class)
+                .summary("Reports what releasing the files would do, and changes nothing."));
+        table.add(Route.delete(FileRequests.FILE + "/releases/{release}", Permission.ADMIN, "purgeRelease", this::purge)
+                .needs(Verb.ADMIN)
+                .query("cluster", "cluster of the file; default when absent")
+                .query("message", "the reason, shown in the audit log")
+                .returns(200, PurgeResponse.class)
+                .headers(ApiHeader.REVISION)
+                .summary("Deletes one release for good. A release that instances get is refused."));
+        table.add(FileRequests.onFile(Route.get(
+                        FileRequests.FILE + "/exposed", Permission.READ, "listExposedReleases", this::findExposed))
+                .needs(Verb.READ)
+                .returns(200, ExposedReleases.class)
+                .summary("Lists the releases that have a current secret of the file in plaintext."));
+        table.add(Route.post("/api/v1/envs/{env}/retention", Permission.ADMIN, "runRetention", this::retain)
+                .needs(Verb.ADMIN)
+                .returns(200, RetentionResponse.class)
+                .summary("Removes old releases now, as the environment's settings say; active ones stay."));
+    }
+
+    private Reply retain(Request request) {
+        int removed = service.retain(request.principal(), FileRequests.name("environment", request.path("env")));
+        return Reply.json(200, new RetentionResponse(removed));
+    }
+
+    private Reply findExposed(Request request) {
+        return Reply.json(200, service.findExposed(request.principal(), FileRequests.coordinate(request)));
+    }
+
+    private Reply purge(Request request) {
+        String release = request.path("release");
+        if (!release.matches("[0-9]{1,18}")) throw FileRequests.invalid("release: not a number");
+        PurgeResponse purged = service.purge(
+                request.principal(),
+                FileRequests.coordinate(request),
+                Long.parseLong(release),
+                FileRequests.message(request));
+        return Reply.json(200, purged).revision(purged.revision());
+    }
+
+    private Reply search(Request request) {
+        FileSearch.Criteria criteria = new FileSearch.Criteria(
+                request.query("q").orElse(""),
+                request.query("env").map(each -> FileRequests.name("environment", each)),
+                request.query("app").map(each -> FileRequests.name("application", each)),
+                request.query("tag"),
+                request.query("owner"));
+        return Reply.json(200, service.search(request.principal(), criteria));
+    }
+
+    private Reply checkImport(Request request) {
+        String environment = FileRequests.name("environment", request.path("env"));
+        ImportCheckResponse said =
+                service.checkImport(request.principal(), environment, request.json(ImportCheckRequest.class));
+        return Reply.json(200, said);
+    }
+
+    private Reply export(Request request) {
+        EnvironmentExporter.Criteria criteria = new EnvironmentExporter.Criteria(
+                FileRequests.name("environment", request.path("env")),
+                request.query("app").map(each -> FileRequests.name("application", each)),
+                request.queryFlag("settings"));
+        return service.export(request.principal(), criteria, request.responseMemory());
+    }
+}

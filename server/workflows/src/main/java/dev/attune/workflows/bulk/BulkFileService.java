@@ -1,0 +1,80 @@
+package dev.attune.workflows.bulk;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.files.ExposedReleases;
+import dev.attune.api.files.PurgeResponse;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.transfer.ImportCheckResponse;
+import dev.attune.api.transfer.SearchResponse;
+import dev.attune.http.Reply;
+import dev.attune.http.memory.Reservation;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.files.FileService;
+import dev.attune.services.retention.ReleaseRetention;
+import dev.attune.services.search.FileSearch;
+import dev.attune.services.secrets.SecretReadLog;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.services.settings.SettingsService;
+import dev.attune.services.transfer.EnvironmentExporter;
+import dev.attune.services.transfer.ImportChecker;
+import java.util.List;
+
+/**
+ * All files at once for callers: what they may not see is refused at once or left out. Thread-safe; blocks.
+ */
+public final class BulkFileService {
+    private final FileSearch search;
+    private final EnvironmentExporter export;
+    private final ImportChecker imports;
+    private final ReleaseRetention retention;
+
+    public BulkFileService(
+            FileService files,
+            SettingsService settings,
+            Secrets secrets,
+            ReleaseRetention retention,
+            SecretReadLog secretReads) {
+        this.search = new FileSearch(files, settings);
+        this.export = new EnvironmentExporter(files, settings);
+        this.imports = new ImportChecker(files, settings, secrets, secretReads);
+        this.retention = retention;
+    }
+
+    /** Finds keys and values in the current files that the caller may see. */
+    public SearchResponse search(Principal caller, FileSearch.Criteria criteria) {
+        caller.require(Permission.KNOWN);
+        return search.run(caller, criteria);
+    }
+
+    /** The current files that the caller may see, as a zip. Fails with {@code TOO_LARGE}. */
+    public Reply export(Principal caller, EnvironmentExporter.Criteria criteria, Reservation memory) {
+        caller.require(List.of(Verb.READ), criteria.environment(), "", "");
+        return export.of(caller, criteria, memory);
+    }
+
+    /** Says what releasing texts would do, and changes nothing. */
+    public ImportCheckResponse checkImport(Principal caller, String environment, ImportCheckRequest body) {
+        caller.require(List.of(Verb.EDIT), environment, "", "");
+        return imports.of(caller, environment, body);
+    }
+
+    /** Removes an environment's old releases now; returns how many. */
+    public int retain(Principal caller, String environment) {
+        caller.require(List.of(Verb.ADMIN), environment, "", "");
+        return retention.run(environment);
+    }
+
+    /** Deletes one release that no instance gets; returns the revision. */
+    public PurgeResponse purge(Principal caller, Coordinate file, long release, String reason) {
+        caller.require(file, Verb.ADMIN);
+        return retention.purge(caller.name(), file, release, reason);
+    }
+
+    /** Returns the releases of a file that have one of its current secrets in plaintext. */
+    public ExposedReleases findExposed(Principal caller, Coordinate file) {
+        caller.require(file, Verb.READ);
+        return retention.findExposed(file);
+    }
+}

@@ -1,0 +1,178 @@
+package dev.attune.workflows.drafts;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
+import dev.attune.api.drafts.DraftDiffResponse;
+import dev.attune.api.drafts.DraftRequest;
+import dev.attune.api.drafts.DraftResponse;
+import dev.attune.api.drafts.JsonDraftRequest;
+import dev.attune.api.drafts.JsonDraftResponse;
+import dev.attune.api.drafts.PolicyDraftRequest;
+import dev.attune.api.drafts.PolicyDraftResponse;
+import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.edit.JsonMembers;
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.edit.LiteralType;
+import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.release.FilePlanner;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
+import dev.attune.services.files.FileJson;
+import dev.attune.services.files.FileRequests;
+import dev.attune.services.files.FileService;
+import dev.attune.services.files.FileView;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.secrets.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Applies edits to a caller's content and lists its keys. It never decrypts a secret. Thread-safe; blocks. */
+public final class DraftService {
+    private static final int EDITS_MAX = 100;
+    private static final FilePlanner LIMITS = new FilePlanner(FileService.TEXT_BYTES_MAX);
+
+    private final FileService files;
+
+    public DraftService(FileService files) {
+        this.files = files;
+    }
+
+    /** Returns the keys after the edits, and with the new content if the request has edits. */
+    public DraftResponse edit(Principal caller, Coordinate file, DraftRequest request) {
+        caller.require(file, Verb.READ);
+        List<KeyEdit> edits = FileRequests.checked(() -> ApiValues.orEmpty(request.edits()).stream()
+                .map(DraftService::toEdit)
+                .toList());
+        requireFewEdits(edits.size());
+        String word = request.format();
+        Format format = word == null
+                ? files.nextFormat(caller, file)
+                : FileRequests.checked(() -> Format.parse(word)).requireAllowedFor(file.file());
+        Bytes content = readContent(caller, file, FileRequests.decodeContent(request.text(), request.base64()));
+        LIMITS.requireSize(content);
+        KeyEdits.requireAffordable(
+                edits.size(),
+                content.size()
+                        + edits.stream()
+                                .mapToLong(
+                                        each -> ApiValues.orEmpty(each.value()).length())
+                                .sum());
+        // A content that starts with the mark is encrypted as a whole at its release.
+        Document document = Document.read(
+                file.file(),
+                content.toUtf8().startsWith(SecretSyntax.MARK) ? Format.TEXT : format,
+                content,
+                NodeLimits.parsing());
+        for (KeyEdit each : edits) {
+            document = SecretMarks.applyKeepingSecret(document, each);
+            LIMITS.requireSize(document.bytes());
+        }
+        List<DraftResponse.Key> keys =
+                KeyOutline.of(document).stream().map(DraftService::toKey).toList();
+        return request.edits() == null
+                ? new DraftResponse(format.word(), null, null, keys)
+                : new DraftResponse(
+                        format.word(),
+                        TextFile.shown(document.bytes()),
+                        FileJson.encodeUnlessUtf8(document.bytes()),
+                        keys);
+    }
+
+    /** Returns the keys in which a content differs from a release. Unlike a check, this needs no permission to edit. */
+    DraftDiffResponse compare(Principal caller, Coordinate file, long base, DraftRequest request) {
+        caller.require(file, Verb.READ);
+        Bytes content = readContent(caller, file, FileRequests.decodeContent(request.text(), request.base64()));
+        LIMITS.requireSize(content);
+        FileView before = files.read(caller, file, base, ReadLevel.LINEARIZABLE);
+        Format format = files.nextFormat(caller, file);
+        List<KeyDiff.Entry> keys = new ArrayList<>(KeyDiff.between(
+                before.keys(file.file()).orElse(Map.of()),
+                Documents.findKeys(file.file(), format, content, NodeLimits.parsing())
+                        .orElse(Map.of())));
+        keys.addAll(
+                KeyDiff.betweenProfiles(file.file(), format, before.release().text(), content, NodeLimits.parsing()));
+        return new DraftDiffResponse(FileJson.changedKeys(
+                keys.stream().map(each -> each.mapValues(Secrets::mask)).toList()));
+    }
+
+    /** Replaces or removes whole members of JSON content. */
+    JsonDraftResponse editJson(Principal caller, Coordinate file, JsonDraftRequest request) {
+        caller.require(file, Verb.READ);
+        List<JsonDraftRequest.Edit> edits = ApiValues.orEmpty(request.edits());
+        requireFewEdits(edits.size());
+        long added = edits.stream()
+                .mapToLong(each -> ApiValues.orEmpty(each.json()).length())
+                .sum();
+        Bytes content = readContent(caller, file, FileRequests.decodeContent(request.text(), request.base64()));
+        LIMITS.requireSize(content);
+        KeyEdits.requireAffordable(edits.size(), content.size() + added);
+        Document document = Document.read(file.file(), Format.JSON, content, NodeLimits.parsing());
+        for (JsonDraftRequest.Edit each : edits) {
+            LIMITS.requireSize(Bytes.utf8(ApiValues.orEmpty(each.json())));
+            document = JsonMembers.write(document, ApiValues.orEmpty(each.path()), each.json());
+            LIMITS.requireSize(document.bytes());
+        }
+        List<String> path = request.read();
+        return new JsonDraftResponse(
+                TextFile.shown(document.bytes()),
+                FileJson.encodeUnlessUtf8(document.bytes()),
+                path == null ? null : JsonMembers.read(document, path).orElse(null));
+    }
+
+    /** Sets the mode of one policy in the content of a policy file. */
+    PolicyDraftResponse editPolicy(Principal caller, Coordinate file, PolicyDraftRequest request) {
+        caller.require(file, Verb.READ);
+        String text = ApiValues.orEmpty(request.text());
+        String mode = ApiValues.orEmpty(request.mode());
+        LIMITS.requireSize(Bytes.utf8(text + mode));
+        return new PolicyDraftResponse(PolicyModeEditor.setMode(text, ApiValues.orEmpty(request.policy()), mode));
+    }
+
+    private static void requireFewEdits(int count) {
+        if (count > EDITS_MAX) throw FileRequests.invalid("edits: " + count + " (expected: <= " + EDITS_MAX + ")");
+    }
+
+    private Bytes readContent(Principal caller, Coordinate file, @Nullable Bytes given) {
+        if (given != null) return given;
+        return files.read(caller, file, ReadLevel.LINEARIZABLE).release().text();
+    }
+
+    private static KeyEdit toEdit(DraftRequest.@Nullable Edit edit) {
+        if (edit == null
+                || ApiValues.orEmpty(edit.key()).isEmpty()
+                || Boolean.TRUE.equals(edit.remove()) == (edit.value() != null))
+            throw new IllegalArgumentException("edits: incomplete (expected: a key, and either a value or remove)");
+        String type = edit.type();
+        return new KeyEdit(
+                ApiValues.orEmpty(edit.key()),
+                edit.value(),
+                type == null ? null : LiteralType.parse(type),
+                edit.profile());
+    }
+
+    private static DraftResponse.Key toKey(KeyOutline.Entry entry) {
+        boolean secret = SecretMarks.isSecret(entry.value());
+        return new DraftResponse.Key(
+                entry.key(),
+                secret ? SecretSyntax.MASK : entry.value(),
+                entry.type().word(),
+                secret,
+                entry.comment(),
+                entry.profile(),
+                entry.start().line(),
+                entry.start().column(),
+                entry.end().line(),
+                entry.end().column());
+    }
+}

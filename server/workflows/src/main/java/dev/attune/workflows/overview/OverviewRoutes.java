@@ -1,0 +1,77 @@
+package dev.attune.workflows.overview;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Verb;
+import dev.attune.api.overview.OverviewResponse;
+import dev.attune.api.tuning.PolicyInfo;
+import dev.attune.http.Reply;
+import dev.attune.http.Request;
+import dev.attune.http.Route;
+import dev.attune.http.RouteTable;
+import dev.attune.http.Routes;
+import dev.attune.http.memory.Reservation;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.changes.ChangeJson;
+import dev.attune.services.rollouts.RolloutJson;
+import dev.attune.services.settings.SettingsJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** What waits for people, over HTTP. */
+public final class OverviewRoutes implements Routes {
+
+    private final OverviewService attention;
+
+    public OverviewRoutes(OverviewService attention) {
+        this.attention = attention;
+    }
+
+    @Override
+    public void mount(RouteTable table) {
+        table.add(Route.get("/api/v1/attention", Permission.READ, "attention", this::waiting)
+                .needs(Verb.READ)
+                .returns(200, OverviewResponse.class)
+                .summary(
+                        "What waits for somebody or is under way in all environments that the caller may see: rollouts,"
+                                + " changes, proposals of policies, releases that instances rejected; and the cluster's state in"
+                                + " a word: healthy, alarms or no-leader."));
+    }
+
+    private Reply waiting(Request request) {
+        return Reply.json(200, toResponse(attention.of(request.principal()), request.responseMemory()));
+    }
+
+    private static OverviewResponse toResponse(OverviewService.Seen seen, Reservation held) {
+        List<OverviewResponse.Environment> environments = new ArrayList<>();
+        List<RolloutRecord> rollouts = new ArrayList<>();
+        List<OverviewResponse.OpenChange> changes = new ArrayList<>();
+        List<PolicyInfo> policies = new ArrayList<>();
+        List<OverviewResponse.RejectedRelease> rejections = new ArrayList<>();
+        for (InEnvironment each : seen.environments()) {
+            environments.add(new OverviewResponse.Environment(
+                    each.name(),
+                    each.rules().approvals(),
+                    each.applications(),
+                    SettingsJson.toResponse(each.rules()).applicationApprovals()));
+            rollouts.addAll(each.rollouts());
+            each.changes()
+                    .forEach(one -> changes.add(new OverviewResponse.OpenChange(
+                            ChangeJson.of(one, each.outdated().contains(one.id())), each.name())));
+            policies.addAll(each.policies());
+            for (Rejection one : each.rejections())
+                rejections.add(new OverviewResponse.RejectedRelease(
+                        each.name(), one.application(), one.file(), one.release(), one.instances(), one.reason()));
+        }
+
+        String health = seen.cluster().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return new OverviewResponse(
+                health,
+                environments,
+                RolloutJson.toInfos(rollouts.stream(), held),
+                changes,
+                policies,
+                rejections,
+                RolloutJson.toInfos(seen.latest().stream(), held));
+    }
+}

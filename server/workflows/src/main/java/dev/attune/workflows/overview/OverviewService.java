@@ -1,0 +1,162 @@
+package dev.attune.workflows.overview;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Principal;
+import dev.attune.api.tuning.PolicyInfo;
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeState;
+import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.autopilot.Proposals;
+import dev.attune.services.changes.ChangeListLimit;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.cluster.ClusterStatus;
+import dev.attune.services.files.ApplicationSummaries;
+import dev.attune.services.files.FileService;
+import dev.attune.services.files.NameListing;
+import dev.attune.services.instances.FileRolloutStatus;
+import dev.attune.services.instances.InstancePage;
+import dev.attune.services.instances.InstanceService;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.outcomes.RolloutHistory;
+import dev.attune.services.rollouts.RolloutService;
+import dev.attune.services.settings.SettingsService;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** What waits for people or is under way, in all environments that a caller may see. Callable from any thread. */
+public final class OverviewService {
+    private static final Set<ChangeState> OPEN = EnumSet.of(ChangeState.REVIEW, ChangeState.APPROVED);
+    private static final int CHANGES_MAX = 100;
+
+    /** Instances that are looked at for why they rejected a release. */
+    private static final int REASONS_MAX = 20;
+
+    private final Sources sources;
+
+    /**
+     * Where it looks.
+     *
+     * @param cluster what this node knows of the cluster
+     */
+    public record Sources(
+            FileService files,
+            SettingsService settings,
+            ChangeService changes,
+            RolloutService rollouts,
+            InstanceService fleet,
+            AbandonedReleases abandoned,
+            Proposals proposals,
+            Supplier<ClusterStatus> cluster) {}
+
+    public OverviewService(Sources sources) {
+        this.sources = sources;
+    }
+
+    /** How the cluster is, as far as everybody may know. */
+    public enum Health {
+        HEALTHY,
+        /** Something needs an operator. */
+        ALARMS,
+        NO_LEADER
+    }
+
+    /** What waits in each environment, and the newest rollouts that have ended. */
+    public record Seen(Health cluster, List<InEnvironment> environments, List<RolloutRecord> latest) {}
+
+    /** What this node knows of the cluster, and what waits in each environment. */
+    public Seen of(Principal caller) {
+        caller.require(Permission.KNOWN);
+        NameListing found = sources.files.environments(caller, ReadLevel.LINEARIZABLE);
+        List<String> withChanges = sources.changes.listEnvironments(caller);
+        return collect(caller, Set.copyOf(found.names()), withChanges);
+    }
+
+    private Seen collect(Principal caller, Set<String> existing, List<String> withChanges) {
+        // The first change of an environment waits for review before the environment has a release.
+        Set<String> names = new TreeSet<>(existing);
+        names.addAll(withChanges);
+        LatestRollouts latest = new LatestRollouts();
+        ChangeListLimit limit = new ChangeListLimit();
+        List<InEnvironment> all = new ArrayList<>();
+
+        for (String name : names) {
+            // One environment's records at a time, to limit memory use. Waiting for other nodes overlaps.
+            OpenRecords open = readOpen(caller, name, latest, limit);
+            List<PolicyInfo> policies = sources.proposals.waiting(caller, name);
+            all.add(in(caller, name, open, policies));
+        }
+        return new Seen(
+                health(),
+                all.stream()
+                        .filter(each -> existing.contains(each.name())
+                                || !each.changes().isEmpty())
+                        .toList(),
+                latest.toList());
+    }
+
+    private Health health() {
+        ClusterStatus now = sources.cluster.get();
+        if (now.log().leader().isEmpty()) return Health.NO_LEADER;
+        return now.alarms().isEmpty() ? Health.HEALTHY : Health.ALARMS;
+    }
+
+    private record OpenRecords(List<Change> changes, List<RolloutRecord> rollouts) {}
+
+    private OpenRecords readOpen(Principal caller, String name, LatestRollouts latest, ChangeListLimit limit) {
+        ChangeService.Page page = sources.changes.list(caller, name, new ChangeService.Criteria(OPEN, "", CHANGES_MAX));
+        page.changes().forEach(limit::count);
+        List<Change> changes = page.changes();
+        RolloutHistory history = sources.rollouts.list(caller, name);
+        latest.addEnded(history.records());
+        List<RolloutRecord> rollouts =
+                history.records().stream().filter(each -> !each.phase().isEnd()).toList();
+        return new OpenRecords(changes, rollouts);
+    }
+
+    private InEnvironment in(Principal caller, String name, OpenRecords open, List<PolicyInfo> policies) {
+        List<String> applications = sources.files.summarize(caller, name).applications().stream()
+                .map(ApplicationSummaries.Summary::name)
+                .toList();
+        EnvironmentSettings rules = sources.settings.environment(caller, name);
+        List<String> outdated = sources.changes.findOutdated(caller, name, open.changes);
+        List<Rejection> rejections = rejections(caller, name);
+        return new InEnvironment(
+                name, applications, rules, open.rollouts, open.changes, outdated, policies, rejections);
+    }
+
+    private List<Rejection> rejections(Principal caller, String environment) {
+        InstancePage.Criteria rejected = new InstancePage.Criteria(
+                "", "", Coordinate.DEFAULT_CLUSTER, 0, FileRolloutStatus.State.REJECTED, null, "", "", REASONS_MAX);
+        InstancePage page = sources.fleet.find(caller, environment, rejected).value();
+        List<Rejection> all = new ArrayList<>();
+        page.counts().forEach(count -> {
+            InstancePage.Has has = count.has();
+            if (has.state() == FileRolloutStatus.State.REJECTED)
+                all.add(new Rejection(
+                        has.application(), has.file(), has.release(), count.instances(), reason(page, has)));
+        });
+        // An instance that has just connected is not yet in the summaries.
+        for (Rejection each : sources.abandoned.list(caller, environment))
+            if (all.stream().noneMatch(live -> live.application().equals(each.application()))) all.add(each);
+        return all;
+    }
+
+    /** One of the reasons; empty when no instance of the page gives one. */
+    private static String reason(InstancePage page, InstancePage.Has has) {
+        return page.instances().stream()
+                .filter(each -> each.spec().application().equals(has.application()))
+                .flatMap(each -> Stream.ofNullable(each.states().get(has.file())))
+                .filter(each -> each.release() == has.release() && !each.applied())
+                .map(InstanceRecord.State::reason)
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,365 @@
+package dev.attune.workflows.promotion;
+
+import dev.attune.access.FilePermissions;
+import dev.attune.api.ApiValues;
+import dev.attune.api.promotion.CompareResponse;
+import dev.attune.api.promotion.ComparedKey;
+import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.promotion.DifferenceKind;
+import dev.attune.config.promotion.KeyDifference;
+import dev.attune.config.promotion.KeyPatterns;
+import dev.attune.config.promotion.KeyPromotion;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.diff.LineDiff;
+import dev.attune.model.text.TextFile;
+import dev.attune.services.files.FileJson;
+import dev.attune.services.files.FileView;
+import dev.attune.services.files.ReleaseDiff;
+import dev.attune.services.files.TunedKey;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.secrets.SecretTransfer;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.workflows.promotion.FilePairReader.Side;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The differences of one file between two environments, as one caller may see them. Not thread-safe. */
+final class FileComparison {
+    private final Side source;
+    private final Side target;
+    private final Secrets secrets;
+    private final FilePermissions permissions;
+    private final KeyPatterns environmentKeys;
+    private final @Nullable Document from;
+    private final @Nullable Document to;
+    /** Null if the file is compared as a whole. */
+    private final @Nullable KeyPromotion promotion;
+
+    private final List<KeyDifference> differences;
+
+    FileComparison(Side source, Side target, Secrets secrets, FilePermissions permissions) {
+        this.source = source;
+        this.target = target;
+        this.secrets = secrets;
+        this.permissions = permissions;
+        environmentKeys = new KeyPatterns(Stream.of(source, target)
+                .flatMap(side -> side.settings().environmentKeys().stream())
+                .toList());
+        from = ignoreTuning(parse(source), source, target);
+        to = parse(target);
+        promotion = from != null
+                        && from.keys() != null
+                        && (to == null || (to.keys() != null && to.format() == from.format()))
+                        && (hasValues(from) || hasValues(to))
+                ? new KeyPromotion(from, to)
+                : null;
+        differences = promotion == null ? List.of() : promotion.findDifferences(this::compareValues);
+    }
+
+    private static boolean hasValues(@Nullable Document content) {
+        return content != null && !content.values().isEmpty();
+    }
+
+    private static @Nullable Document parse(Side side) {
+        FileView view = side.view();
+        if (view == null) return null;
+        try {
+            return Document.stored(
+                    side.file().file(), view.format(), view.release().text(), NodeLimits.parsing());
+        } catch (InvalidDocumentException e) {
+            // It was released under earlier rules.
+            return Document.stored(
+                    side.file().file(), Format.BINARY, view.release().text(), NodeLimits.parsing());
+        }
+    }
+
+    /** Each environment tunes its own values, so the values that people declared are compared. */
+    private static @Nullable Document ignoreTuning(@Nullable Document content, Side source, Side target) {
+        if (content == null || content.keys() == null) return content;
+        Document declared = content;
+        for (TunedKey each : source.tuned())
+            declared = KeyEdits.apply(declared, KeyEdit.set(each.key(), each.declared()));
+        return target.tuned().isEmpty()
+                ? declared
+                : declared.withContent(TunedKey.merge(target.file(), declared.bytes(), target.tuned()));
+    }
+
+    /** Equality would confirm a guess, so secrets are compared only for a caller who may read them. */
+    private DifferenceKind compareValues(String sourceValue, String targetValue) {
+        if (sourceValue.equals(targetValue)) return DifferenceKind.EQUAL;
+        if (Secrets.isMasked(source.file(), sourceValue, permissions)
+                || Secrets.isMasked(target.file(), targetValue, permissions)) return DifferenceKind.NOT_COMPARED;
+        if (!SecretMarks.isSecret(targetValue)) return DifferenceKind.DIFFERENT;
+        return reveal(source, sourceValue).equals(reveal(target, targetValue))
+                ? DifferenceKind.EQUAL
+                : DifferenceKind.DIFFERENT;
+    }
+
+    private Bytes reveal(Side side, String value) {
+        return SecretSyntax.isEncryptedFile(value)
+                ? secrets.revealContent(side.file(), Format.TEXT, Bytes.utf8(value), permissions)
+                : Bytes.utf8(secrets.reveal(side.file(), value, permissions));
+    }
+
+    DifferenceKind kind() {
+        if (from == null) return DifferenceKind.TARGET_ONLY;
+        if (to == null) return DifferenceKind.SOURCE_ONLY;
+        if (from.format() != to.format()) return DifferenceKind.DIFFERENT;
+        if (from.format() == Format.BINARY && !SecretSyntax.isOneEncryptedValue(from.bytes()))
+            return from.bytes().equals(to.bytes()) ? DifferenceKind.EQUAL : DifferenceKind.DIFFERENT;
+        if (promotion == null) return compareValues(from.text(), to.text());
+        if (differences.isEmpty()) return DifferenceKind.EQUAL;
+        return differences.stream().allMatch(each -> each.kind() == DifferenceKind.NOT_COMPARED)
+                ? DifferenceKind.NOT_COMPARED
+                : DifferenceKind.DIFFERENT;
+    }
+
+    /** Single keys cannot be left out of a file that is copied whole, so any pattern protects all of it. */
+    private boolean isEnvironmentSpecific() {
+        return promotion == null
+                ? !environmentKeys.patterns().isEmpty()
+                : environmentKeys.patterns().contains("*");
+    }
+
+    CompareResponse.File describe() {
+        Coordinate file = target.file();
+        Format format = (from != null ? from : Objects.requireNonNull(to)).format();
+        return new CompareResponse.File(
+                file.application(),
+                file.cluster(),
+                file.file(),
+                format.word(),
+                kind().word(),
+                source.release(),
+                target.release(),
+                isEnvironmentSpecific(),
+                describeKeys(differences),
+                listChangedLines());
+    }
+
+    private List<ComparedKey> describeKeys(List<KeyDifference> keys) {
+        return keys.stream()
+                .map(each -> new ComparedKey(
+                        each.key(),
+                        each.profile(),
+                        each.kind().word(),
+                        mask(each.source()),
+                        mask(each.target()),
+                        isSecret(each.source()) || isSecret(each.target()),
+                        environmentKeys.matchesAnySpelling(each.key())))
+                .toList();
+    }
+
+    private static @Nullable String mask(KeyOutline.@Nullable Entry entry) {
+        return entry == null ? null : Secrets.mask(entry.value().isEmpty() ? entry.literal() : entry.value());
+    }
+
+    private static boolean isSecret(KeyOutline.@Nullable Entry entry) {
+        return entry != null && SecretMarks.isSecret(entry.value());
+    }
+
+    private List<String> listChangedLines() {
+        if (promotion != null || from == null) return List.of();
+        return ReleaseDiff.compareLines(to == null ? "" : Secrets.mask(to.text()), Secrets.mask(from.text())).stream()
+                .filter(line -> line.kind() != LineDiff.Kind.SAME)
+                .map(line -> (line.kind() == LineDiff.Kind.ADDED ? "+" : "-") + line.text())
+                .toList();
+    }
+
+    /** Returns whether either file has a key that a pattern matches. */
+    boolean hasKey(String pattern) {
+        return promotion != null
+                && Stream.of(from, to)
+                        .filter(Objects::nonNull)
+                        .flatMap(file -> file.documents().stream())
+                        .flatMap(part -> part.keys().keySet().stream())
+                        .anyMatch(key -> KeyPatterns.matches(pattern, key));
+    }
+
+    /**
+     * The promotion of one file.
+     *
+     * @param put null if nothing is copied
+     * @param copiedSecrets the names of the secrets whose values are copied
+     */
+    record Plan(PromoteResponse.File description, FileEdit.@Nullable PutEncrypted put, List<String> copiedSecrets) {}
+
+    /**
+     * What a request selects.
+     *
+     * @param namesFile whether the source of the request is this one file
+     * @param copySecrets whether the values of secrets are copied although no key names them
+     * @param emergency the protected values of the target; null for none
+     * @param undoEmergency the keys among them that may be undone
+     */
+    record Selection(
+            KeyPatterns keys,
+            boolean prune,
+            boolean namesFile,
+            boolean copySecrets,
+            @Nullable EmergencyValues emergency,
+            List<String> undoEmergency,
+            CompatibilityLevel level) {}
+
+    /** Plans the promotion of the keys that the selection matches, or of all keys if it has no patterns. */
+    Plan plan(Selection selection) {
+        KeyPatterns keys = selection.keys;
+        boolean all = keys.patterns().isEmpty();
+        if (promotion == null || isEnvironmentSpecific()) return planWholeFile(selection);
+        List<KeyDifference> copied = new ArrayList<>();
+        List<KeyDifference> skipped = new ArrayList<>();
+        for (KeyDifference each : differences) {
+            if (!all && !keys.matches(each.key())) continue;
+            boolean wanted = keys.patterns().contains(each.key()) || isCopiedUnnamed(promotion, each, selection);
+            if (wanted && !environmentKeys.matchesAnySpelling(each.key())) copied.add(each);
+            else skipped.add(each);
+        }
+        return createPlan(
+                copied.isEmpty() ? null : promotion.apply(copied),
+                describeKeys(copied),
+                describeKeys(skipped),
+                selection);
+    }
+
+    private static boolean isCopiedUnnamed(KeyPromotion promotion, KeyDifference difference, Selection selection) {
+        if (isSecret(difference.target()) && selection.level.enables(Behavior.PROMOTION_KEEPS_SECRETS)) return false;
+        // Without its value, the secret would only empty the key of the target.
+        if (isSecret(difference.source()) && difference.target() != null && !selection.copySecrets) return false;
+        if (difference.kind() != DifferenceKind.TARGET_ONLY) return difference.kind() != DifferenceKind.NOT_COMPARED;
+        return selection.prune
+                || promotion.isInSurplusElement(difference)
+                || (selection.level.enables(Behavior.PROMOTION_COPIES_WHOLE) && promotion.isInSharedUnit(difference));
+    }
+
+    private Plan planWholeFile(Selection selection) {
+        boolean targetHasSecrets = to != null && !Secrets.tokens(to.text()).isEmpty();
+        boolean keepsSecrets = (kind() == DifferenceKind.NOT_COMPARED && selection.copySecrets)
+                || (targetHasSecrets
+                        && !selection.namesFile
+                        && selection.level.enables(Behavior.PROMOTION_KEEPS_SECRETS));
+        if (from == null || !selection.keys.patterns().isEmpty() || isEnvironmentSpecific() || keepsSecrets)
+            return skipFile(keepsSecrets, selection);
+        if (targetHasSecrets && Secrets.tokens(from.text()).isEmpty())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "has secrets, and the source has none (expected: secrets in the source too, or the file marked as environment-specific)");
+        return createPlan(from, List.of(), List.of(), selection);
+    }
+
+    private Plan createPlan(
+            @Nullable Document content, List<ComparedKey> copied, List<ComparedKey> skipped, Selection selection) {
+        if (content == null) return new Plan(describePlan(null, copied, skipped, List.of()), null, List.of());
+        Set<String> named = differences.stream()
+                .filter(each ->
+                        each.source() != null && selection.keys.patterns().contains(each.key()))
+                .flatMap(each ->
+                        Secrets.tokens(Objects.requireNonNull(each.source()).value()).stream())
+                .collect(Collectors.toSet());
+        Bytes current = to == null ? Bytes.EMPTY : to.bytes();
+        SecretTransfer transfer = SecretTransfer.plan(
+                secrets,
+                target.file(),
+                content.format(),
+                content.bytes(),
+                current,
+                secret -> selection.copySecrets || named.contains(secret));
+        // Only the values of its secrets differ.
+        if (promotion == null
+                && transfer.content().equals(current)
+                && !content.bytes().equals(current)) return skipFile(true, selection);
+        FileEdit.PutEncrypted put =
+                encryptForTarget(content.format(), transfer.content(), planSettings(content, selection));
+        List<String> warnings = new ArrayList<>();
+        if (selection.emergency != null)
+            selection
+                    .emergency
+                    .checkUndo(
+                            content.format(),
+                            to == null ? null : current,
+                            put.content(),
+                            selection.undoEmergency,
+                            selection.level)
+                    .ifPresent(warnings::add);
+        transfer.describeUnset().ifPresent(warnings::add);
+        if (!transfer.copied().isEmpty())
+            warnings.add(
+                    "copies secrets of " + source.file().environment() + ": " + String.join(", ", transfer.copied()));
+        return new Plan(describePlan(put, copied, skipped, warnings), put, transfer.copied());
+    }
+
+    private Plan skipFile(boolean forSecrets, Selection selection) {
+        ComparedKey whole = new ComparedKey("*", "", kind().word(), null, null, forSecrets, isEnvironmentSpecific());
+        return createPlan(null, List.of(), List.of(whole), selection);
+    }
+
+    private PromoteResponse.File describePlan(
+            FileEdit.@Nullable PutEncrypted put,
+            List<ComparedKey> copied,
+            List<ComparedKey> skipped,
+            List<String> warnings) {
+        Coordinate file = target.file();
+        return new PromoteResponse.File(
+                file.application(),
+                file.cluster(),
+                file.file(),
+                target.release(),
+                put != null,
+                copied,
+                skipped,
+                put == null ? List.of() : listChangedLines(),
+                put == null ? null : TextFile.shown(put.content()),
+                put == null ? null : FileJson.encodeUnlessUtf8(put.content()),
+                ApiValues.emptyToNull(warnings));
+    }
+
+    /** A new file gets the settings of the source, or at least its format. Returns null if the target's settings stay. */
+    private @Nullable SettingsEdit planSettings(Document content, Selection selection) {
+        FileSettings before = target.settings();
+        boolean copied = to == null
+                && before.equals(FileSettings.NONE)
+                && selection.level.enables(Behavior.PROMOTION_COPIES_WHOLE);
+        FileSettings after = copied ? source.settings().withFormat("") : before;
+        if (content.format() != after.formatOf(target.file().file()))
+            after = after.withFormat(content.format().word());
+        return after.equals(before) ? null : new SettingsEdit(before, after);
+    }
+
+    private FileEdit.PutEncrypted encryptForTarget(
+            Format sourceFormat, Bytes content, @Nullable SettingsEdit settings) {
+        Coordinate file = target.file();
+        Format format = target.settings().formatOf(file.file());
+        if (format != sourceFormat && (to != null || !target.settings().format().isEmpty()))
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "format: " + format.word() + " (expected: " + sourceFormat.word() + ", as in the source)");
+        Set<String> supplied = new HashSet<>();
+        Bytes reencrypted =
+                secrets.reencryptFrom(source.file().environment(), file, content, permissions, supplied::add);
+        Document encrypted = secrets.encrypt(file, sourceFormat, reencrypted);
+        supplied.addAll(encrypted.suppliedSecrets());
+        return new FileEdit.PutEncrypted(file, target.release(), encrypted.bytes(), settings, supplied);
+    }
+}

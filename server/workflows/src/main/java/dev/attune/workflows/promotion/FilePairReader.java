@@ -1,0 +1,112 @@
+package dev.attune.workflows.promotion;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.FileListing;
+import dev.attune.services.files.FileService;
+import dev.attune.services.files.FileView;
+import dev.attune.services.files.TunedKey;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.settings.SettingsService;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the files of two environments that a caller may read in both, one pair at a time. Thread-safe; blocks. */
+final class FilePairReader {
+    private static final int FILES_MAX = 20_000;
+    private static final ReadLevel NOW = ReadLevel.LINEARIZABLE;
+
+    private final FileService files;
+    private final SettingsService settings;
+    private final DeclaredValues declared;
+
+    FilePairReader(FileService files, SettingsService settings, DeclaredValues declared) {
+        this.files = files;
+        this.settings = settings;
+        this.declared = declared;
+    }
+
+    /**
+     * A file in one environment.
+     *
+     * @param view null if the environment does not have the file
+     */
+    record Side(Coordinate file, @Nullable FileView view, FileSettings settings, List<TunedKey> tuned) {
+        long release() {
+            return view == null ? 0 : view.release().number();
+        }
+    }
+
+    /**
+     * Passes the source and the target of each file whose bytes may differ to {@code visitor}, on a worker. Returns
+     * the number of all files. Fails with {@code NOT_FOUND} if the source environment has none.
+     */
+    int read(Principal caller, PromotionScope scope, BiConsumer<Side, Side> visitor) {
+        AtomicLong revision = new AtomicLong();
+        Map<Coordinate, Pointer> sources = list(caller, scope, scope.from(), revision);
+        Map<Coordinate, Pointer> targets = list(caller, scope, scope.to(), revision);
+        Set<Coordinate> all = new TreeSet<>(Comparator.comparing(Coordinate::toString));
+        all.addAll(sources.keySet());
+        all.addAll(targets.keySet());
+        if (sources.isEmpty())
+            throw new AttuneException(
+                    ErrorCode.NOT_FOUND,
+                    "Environment " + scope.from() + " has no such files that you may read in both environments.");
+        ReadLevel level = ReadLevel.atLeast(revision.get());
+        for (Coordinate file : all) {
+            Pointer source = sources.get(file);
+            Pointer target = targets.get(file);
+            if (scope.file().isEmpty()
+                    && source != null
+                    && target != null
+                    && source.sha256().equals(target.sha256())) continue;
+            Side from = readSide(caller, scope.toSource(file), source, level);
+            Side to = readSide(caller, file, target, level);
+            visitor.accept(from, to);
+        }
+        return all.size();
+    }
+
+    /** Returns the pointers of an environment by the address in the target, and sets the revision of that read. */
+    private Map<Coordinate, Pointer> list(
+            Principal caller, PromotionScope scope, String environment, AtomicLong revision) {
+        FileListing listing = scope.application().isEmpty()
+                ? files.list(caller, environment, null, FILES_MAX + 1, NOW)
+                : files.list(caller, environment, scope.application(), NOW);
+        revision.set(listing.revision());
+        if (listing.files().size() > FILES_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE, "files: more than " + FILES_MAX + " (expected: one application at a time)");
+        Map<Coordinate, Pointer> pointers = new HashMap<>();
+        for (FileListing.Entry each : listing.files()) {
+            Coordinate target = scope.toTarget(each.file());
+            if (scope.includes(target)
+                    && !each.pointer().isDeleted()
+                    && caller.rights().allows(Verb.READ, target)
+                    && caller.rights().allows(Verb.READ, scope.toSource(target))) pointers.put(target, each.pointer());
+        }
+        return pointers;
+    }
+
+    private Side readSide(Principal caller, Coordinate file, @Nullable Pointer pointer, ReadLevel level) {
+        FileSettings stored =
+                settings.filesStartingWith(caller, file, level).getOrDefault(file.file(), FileSettings.NONE);
+        if (pointer == null) return new Side(file, null, stored, List.of());
+        FileView view = files.read(caller, file, pointer.stable(), level);
+        List<TunedKey> tuned = declared.findTuned(file, level);
+        return new Side(file, view, stored, tuned);
+    }
+}

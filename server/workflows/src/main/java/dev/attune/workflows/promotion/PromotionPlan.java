@@ -1,0 +1,82 @@
+package dev.attune.workflows.promotion;
+
+import dev.attune.api.ApiValues;
+import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.config.record.Excerpts;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.model.config.Release;
+import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.FileEdit;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The planned files of a promotion.
+ *
+ * @param origins the messages of the promoted releases, newest first
+ * @param authors who wrote the promoted releases
+ * @param digest identifies the releases that were compared and the keys that are copied
+ */
+record PromotionPlan(
+        PromotionScope scope,
+        List<FileComparison.Plan> files,
+        List<String> origins,
+        List<String> authors,
+        String digest) {
+    private static final int DIGEST_CHARACTERS = 12;
+    private static final int PART_LENGTH_MAX = Release.MESSAGE_LENGTH_MAX / 4;
+
+    PromotionPlan {
+        files = List.copyOf(files);
+    }
+
+    List<FileEdit.PutEncrypted> puts() {
+        return files.stream()
+                .map(FileComparison.Plan::put)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    PromoteResponse toResponse(
+            String outcome, @Nullable String change, @Nullable Long rollout, List<String> withdrawn) {
+        return new PromoteResponse(
+                outcome,
+                digest,
+                change,
+                rollout,
+                files.stream().map(FileComparison.Plan::description).toList(),
+                ApiValues.emptyToNull(withdrawn));
+    }
+
+    /** Returns the message of the change. It tells the reviewers where the values come from, and what the diff does not show. */
+    String describe(String reason) {
+        String title = reason.isEmpty() && !origins.isEmpty()
+                ? origins.get(0).lines().findFirst().orElse("")
+                : reason;
+        String origin = "from " + scope.from() + ", plan " + digest.substring(0, DIGEST_CHARACTERS);
+        Stream<String> warnings = files.stream()
+                .map(FileComparison.Plan::description)
+                .flatMap(file -> ApiValues.orEmpty(file.warnings()).stream()
+                        .map(warning ->
+                                file.application() + "/" + file.cluster() + "/" + file.file() + ": " + warning));
+        Stream<String> commits = origins.stream()
+                .filter(each -> !each.equals(title))
+                .map(each -> (each.startsWith(title + "\n") ? each.substring(title.length()) : each)
+                        .strip()
+                        .replaceAll("\\s*\\R\\s*", "; "));
+        String details = Stream.concat(warnings, commits).collect(Collectors.joining("\n"));
+        return (title.isEmpty()
+                        ? "Promote " + origin
+                        : Excerpts.truncate(title, PART_LENGTH_MAX) + " (promoted " + origin + ")")
+                + (details.isEmpty() ? "" : "\n\n" + Excerpts.truncate(details, PART_LENGTH_MAX));
+    }
+
+    Batch toDryRun() {
+        return new Batch(
+                List.copyOf(puts()), new ReleaseMetadata("check", "", 0, ReleaseMetadata.ANY_BASE), Clearance.FULL);
+    }
+}

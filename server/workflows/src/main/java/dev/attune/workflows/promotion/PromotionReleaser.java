@@ -1,0 +1,214 @@
+package dev.attune.workflows.promotion;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
+import dev.attune.api.promotion.PromoteRequest;
+import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.change.ChangeState;
+import dev.attune.config.record.Records;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Digests;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.rollouts.RolloutRequestReader;
+import dev.attune.services.settings.SettingsService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a promotion into a change request, and takes it as far as the target allows. It tracks the request, so that a repeated promotion finds
+ * it, and withdraws it once the plan is another. Thread-safe; blocks.
+ */
+final class PromotionReleaser {
+    private static final StartRolloutRequest DEFAULT_ROLLOUT =
+            new StartRolloutRequest(null, null, null, null, null, null, null, null, null, null);
+
+    private final KeyspaceClient store;
+    private final SettingsService settings;
+    private final ChangeService changes;
+    private final WritePipeline pipeline;
+    private final Audit audit;
+
+    PromotionReleaser(
+            KeyspaceClient store,
+            SettingsService settings,
+            ChangeService changes,
+            WritePipeline pipeline,
+            Audit audit) {
+        this.store = store;
+        this.settings = settings;
+        this.changes = changes;
+        this.pipeline = pipeline;
+        this.audit = audit;
+    }
+
+    Delivered<PromoteResponse> release(Principal caller, PromotionPlan plan, PromoteRequest request) {
+        String environment = plan.scope().to();
+        if ("draft".equals(request.mode())) {
+            if (request.rollout() != null)
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "rollout: this promotion only creates a change request (expected: choose the strategy when you release the change)");
+            return Delivered.atOnce(plan.toResponse("draft", create(caller, plan, request, null), null, List.of()));
+        }
+        EnvironmentSettings rules = settings.environment(caller, environment)
+                .forApplications(plan.puts().stream()
+                        .map(put -> put.file().application())
+                        .toList());
+        boolean reviewed = rules.approvals() > 0;
+        if (!reviewed) {
+            // The release checks these too, but a refusal there would leave a change request behind.
+            rules.requireNotFrozen(audit.millis());
+            for (FileEdit.PutEncrypted put : plan.puts()) caller.require(put.file(), Verb.RELEASE);
+            if (request.rollout() != null) new RolloutRequestReader(request.rollout()).toRequest("");
+        }
+        Earlier earlier = withdrawObsolete(caller, plan, request);
+        Change change = earlier.same != null
+                ? earlier.same
+                : submit(caller, plan, request, reviewed ? findRequested(request) : null);
+        if (change.state() == ChangeState.REVIEW)
+            return Delivered.atOnce(plan.toResponse("pending-approval", change.id(), null, earlier.withdrawn));
+        if (change.dueMillis() > 0 || (reviewed && !mayReleaseApproved(caller, plan)))
+            return Delivered.atOnce(plan.toResponse("approved", change.id(), null, earlier.withdrawn));
+        return releaseNow(caller, plan, change.id(), request.rollout(), earlier.withdrawn);
+    }
+
+    private boolean mayReleaseApproved(Principal caller, PromotionPlan plan) {
+        return pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.PROMOTION_RELEASES_APPROVED)
+                && plan.puts().stream().allMatch(put -> caller.rights().allows(Verb.RELEASE, put.file()));
+    }
+
+    /**
+     * The open requests of earlier runs.
+     *
+     * @param same the submitted request that has this plan; null for none
+     */
+    record Earlier(@Nullable Change same, List<String> withdrawn) {}
+
+    /** Closes the open requests of the same selection that have another plan. */
+    Earlier withdrawObsolete(Principal caller, PromotionPlan plan, PromoteRequest request) {
+        String environment = plan.scope().to();
+        Change same = null;
+        List<String> withdrawn = new ArrayList<>();
+        for (KeyValue each : store.range(KeyRange.prefix(trackingKey(plan, request, "")), ReadLevel.LINEARIZABLE)) {
+            String path = each.key().toUtf8();
+            Change change = store.one(
+                            Change.key(environment, path.substring(path.lastIndexOf('/') + 1)), ReadLevel.STALE)
+                    .map(stored -> Change.decode(stored.value()))
+                    .orElse(null);
+            if (change != null
+                    && (change.state() == ChangeState.RELEASING || !mayWithdraw(caller, plan.scope(), change)))
+                continue;
+            if (change != null && change.state().isOpen()) {
+                if (change.state() != ChangeState.DRAFT && each.value().equals(identify(plan, request))) {
+                    same = change;
+                    continue;
+                }
+                changes.withdraw(
+                        caller,
+                        environment,
+                        change.id(),
+                        "superseded by a later promotion from " + plan.scope().from());
+                withdrawn.add(change.id());
+            }
+            write(Operation.Delete.of(each.key()));
+        }
+        return new Earlier(same, withdrawn);
+    }
+
+    /** A caller who cannot read a source file does not have it in the plan, and cannot tell that its request is obsolete. */
+    private static boolean mayWithdraw(Principal caller, PromotionScope scope, Change change) {
+        return change.edits().stream()
+                .map(edit -> change.file(scope.to(), edit))
+                .allMatch(file -> caller.rights().allows(Verb.EDIT, file)
+                        && caller.rights().allows(Verb.READ, scope.toSource(file)));
+    }
+
+    private static Bytes trackingKey(PromotionPlan plan, PromoteRequest request, String id) {
+        String selection =
+                Digests.sha256(Records.write(List.of(plan.scope(), new TreeSet<>(ApiValues.orEmpty(request.keys())))));
+        return SystemKeys.of("promote/change/" + plan.scope().to() + "/" + selection + "/" + id);
+    }
+
+    private static Bytes identify(PromotionPlan plan, PromoteRequest request) {
+        Bytes digest = Bytes.utf8(plan.digest());
+        StartRolloutRequest rollout = findRequested(request);
+        return rollout == null ? digest : Bytes.utf8(Digests.sha256(digest.concat(Records.write(rollout))));
+    }
+
+    /** Returns the rollout that needs an approval; null for the default. */
+    private static @Nullable StartRolloutRequest findRequested(PromoteRequest request) {
+        return request.rollout() != null && request.rollout().replacesDefault() ? request.rollout() : null;
+    }
+
+    private void write(Operation operation) {
+        store.run(new Operation.Txn(List.of(), List.of(operation), List.of()));
+    }
+
+    private Delivered<PromoteResponse> releaseNow(
+            Principal caller,
+            PromotionPlan plan,
+            String id,
+            @Nullable StartRolloutRequest strategy,
+            List<String> withdrawn) {
+        String environment = plan.scope().to();
+        try {
+            if (strategy == null && pipeline.findPolicy(plan.toDryRun()).isEmpty())
+                return changes.release(caller, environment, id)
+                        .map(released -> plan.toResponse("released", id, null, withdrawn));
+            long rollout = changes.rollOut(
+                            caller, environment, id, Objects.requireNonNullElse(strategy, DEFAULT_ROLLOUT))
+                    .number();
+            return Delivered.atOnce(plan.toResponse("rollout-started", id, rollout, withdrawn));
+        } catch (AttuneException e) {
+            throw new AttuneException(e.code(), "The promotion is stored as change " + id + ". " + e.getMessage(), e);
+        }
+    }
+
+    private Change submit(
+            Principal caller, PromotionPlan plan, PromoteRequest request, @Nullable StartRolloutRequest rollout) {
+        String id = create(caller, plan, request, rollout);
+        write(Operation.Put.of(trackingKey(plan, request, id), identify(plan, request)));
+        return changes.submit(caller, plan.scope().to(), id);
+    }
+
+    private String create(
+            Principal caller, PromotionPlan plan, PromoteRequest request, @Nullable StartRolloutRequest rollout) {
+        List<ChangeService.Text> texts = new ArrayList<>();
+        for (FileEdit.PutEncrypted put : plan.puts()) {
+            Coordinate file = put.file();
+            texts.add(new ChangeService.Text(
+                    new ChangeEdit(file.application(), file.cluster(), file.file(), false, put.base(), put.settings()),
+                    put.content()));
+        }
+        return changes.create(
+                        caller,
+                        plan.scope().to(),
+                        plan.describe(ApiValues.orEmpty(request.message())),
+                        texts,
+                        rollout,
+                        plan.authors())
+                .id();
+    }
+}

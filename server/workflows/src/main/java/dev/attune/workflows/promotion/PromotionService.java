@@ -1,0 +1,256 @@
+package dev.attune.workflows.promotion;
+
+import static dev.attune.api.ApiValues.orEmpty;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.promotion.CompareResponse;
+import dev.attune.api.promotion.PromoteRequest;
+import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.config.change.Change;
+import dev.attune.config.format.Format;
+import dev.attune.config.promotion.DifferenceKind;
+import dev.attune.config.promotion.KeyPatterns;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.http.Json;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Digests;
+import dev.attune.model.config.Release;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.files.FileRequests;
+import dev.attune.services.files.FileService;
+import dev.attune.services.files.FileView;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.publish.FileServices;
+import dev.attune.services.secrets.SecretReadLog;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.services.settings.SettingsService;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Compares two environments and promotes their differences as one change request. Thread-safe; blocks. */
+public final class PromotionService {
+    private static final int PATTERNS_MAX = 1000;
+    private static final int ORIGINS_MAX = 20;
+    private static final long RESPONSE_CHARACTERS_MAX =
+            Math.min(8 << 20, MemoryBudget.ofHeap().readBytesMax());
+
+    private final KeyspaceClient store;
+    private final SecretReadLog secretReads;
+    private final FileService files;
+    private final FilePairReader reader;
+    private final WritePipeline pipeline;
+    private final Secrets secrets;
+    private final PromotionReleaser releaser;
+
+    public PromotionService(
+            KeyspaceClient store,
+            FileServices files,
+            SettingsService settings,
+            ChangeService changes,
+            Secrets secrets,
+            Audit audit) {
+        this.store = store;
+        this.files = files.reader();
+        this.reader = new FilePairReader(files.reader(), settings, files.declared());
+        this.pipeline = files.pipeline();
+        this.secrets = secrets;
+        this.secretReads = new SecretReadLog(store, audit);
+        this.releaser = new PromotionReleaser(store, settings, changes, pipeline, audit);
+    }
+
+    /** Returns the differences. Fails with {@code NOT_FOUND} if the source has no file in the scope. */
+    public CompareResponse compare(Principal caller, PromotionScope scope) {
+        caller.require(List.of(Verb.READ), scope.to(), scope.application(), scope.file());
+        List<CompareResponse.File> different = new ArrayList<>();
+        AtomicLong size = new AtomicLong();
+        int count = reader.read(caller, scope, (source, target) -> {
+            FileComparison comparison = new FileComparison(source, target, secrets, caller.rights());
+            if (comparison.kind() != DifferenceKind.EQUAL) different.add(countSize(comparison.describe(), size));
+        });
+        return new CompareResponse(scope.from(), scope.to(), count - different.size(), different);
+    }
+
+    private static <T extends Record> T countSize(T entry, AtomicLong size) {
+        if (size.addAndGet(Json.measure(entry)) > RESPONSE_CHARACTERS_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "differences: more than " + RESPONSE_CHARACTERS_MAX
+                            + " characters (expected: one application or file at a time)");
+        return entry;
+    }
+
+    /** Plans and validates a promotion, and carries it out as the mode of the request says. */
+    public Delivered<PromoteResponse> promote(Principal caller, String environment, PromoteRequest request) {
+        PromotionScope scope = FileRequests.checked(() -> new PromotionScope(
+                orEmpty(request.from()),
+                environment,
+                orEmpty(request.application()),
+                orEmpty(request.cluster()),
+                orEmpty(request.file())));
+        caller.require(List.of(Verb.EDIT), environment, scope.application(), scope.file());
+        validate(request);
+        Map<Coordinate, EmergencyValues> emergencies = EmergencyValues.list(store, environment, ReadLevel.LINEARIZABLE);
+        PromotionPlan plan = plan(caller, scope, request, emergencies);
+        if (!"dry-run".equals(request.mode())) emergencies.values().forEach(each -> settle(caller, scope, each));
+        return execute(caller, plan, request);
+    }
+
+    private PromotionPlan plan(
+            Principal caller,
+            PromotionScope scope,
+            PromoteRequest request,
+            Map<Coordinate, EmergencyValues> emergencies) {
+        Set<String> unmatched = new LinkedHashSet<>(orEmpty(request.keys()));
+        List<FileComparison.Plan> plans = new ArrayList<>();
+        Map<Long, String> origins = new TreeMap<>(Comparator.reverseOrder());
+        ReleaseAuthors authors = new ReleaseAuthors(store);
+        StringBuilder basis = new StringBuilder(scope.from());
+        AtomicLong size = new AtomicLong();
+        reader.read(caller, scope, (source, target) -> {
+            FileComparison comparison = new FileComparison(source, target, secrets, caller.rights());
+            unmatched.removeIf(comparison::hasKey);
+            if (comparison.kind() == DifferenceKind.EQUAL) return;
+            FileComparison.Plan plan =
+                    planFile(comparison, target.file(), select(request, emergencies.get(target.file())));
+            if (plan.put() != null) {
+                caller.require(target.file(), Verb.EDIT);
+                requireAccepted(caller, source, request);
+                basis.append(List.of(
+                        target.file(),
+                        source.release(),
+                        target.release(),
+                        plan.description().keys()));
+                if (!plan.copiedSecrets().isEmpty()) basis.append(plan.copiedSecrets());
+                Release origin = Objects.requireNonNull(source.view()).release();
+                authors.add(source.file(), origin);
+                String message =
+                        ReleaseAuthors.CHANGE_SUFFIX.matcher(origin.message()).replaceFirst("");
+                if (!message.isBlank() && origins.size() < ORIGINS_MAX) origins.put(origin.revision(), message);
+            }
+            countSize(plan.description(), size);
+            if (plan.put() != null || !plan.description().skipped().isEmpty()) plans.add(plan);
+        });
+        if (!unmatched.isEmpty())
+            throw new AttuneException(
+                    ErrorCode.NOT_FOUND,
+                    "Neither environment has the key " + unmatched.iterator().next() + " in " + scope.file() + ".");
+        return new PromotionPlan(
+                scope,
+                plans,
+                origins.values().stream().distinct().toList(),
+                authors.toList(),
+                Digests.sha256(Bytes.utf8(basis.toString())));
+    }
+
+    private FileComparison.Selection select(PromoteRequest request, @Nullable EmergencyValues emergency) {
+        CompatibilityLevel level = pipeline.compatibilityLevel();
+        return new FileComparison.Selection(
+                new KeyPatterns(orEmpty(request.keys())),
+                Boolean.TRUE.equals(request.prune()),
+                !orEmpty(request.file()).isEmpty(),
+                Boolean.TRUE.equals(request.copySecrets()) || !level.enables(CompatibilityLevel.Behavior.SECRETS_STAY),
+                emergency,
+                orEmpty(request.undoEmergency()),
+                level);
+    }
+
+    /** Ends the protection of the emergency values that the source has too. */
+    private void settle(Principal caller, PromotionScope scope, EmergencyValues emergency) {
+        Coordinate source = scope.toSource(emergency.file());
+        if (!scope.includes(source)
+                || !caller.rights().allows(Verb.EDIT, emergency.file())
+                || !caller.rights().allows(Verb.READ, source)) return;
+        try {
+            FileView view = files.read(caller, source, ReadLevel.STALE);
+            emergency.settle(store, view.format(), view.release().text());
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) throw e;
+            emergency.settle(store, Format.BINARY, null);
+        }
+    }
+
+    /** A release can be current although its instances reject it, for example if none of them voted in time. */
+    private void requireAccepted(Principal caller, FilePairReader.Side source, PromoteRequest request) {
+        if (!pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)
+                || (request.rollout() != null
+                        && "immediate".equals(request.rollout().strategy()))) return;
+        files.findRejection(caller, source.file(), source.release()).ifPresent(reason -> {
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Nothing was promoted: an instance rejects release " + source.release() + " of " + source.file()
+                            + ": " + reason + ". To promote it anyway, use --strategy immediate.");
+        });
+    }
+
+    private static void validate(PromoteRequest request) {
+        List<String> keys = request.keys();
+        if (keys != null
+                && (keys.isEmpty()
+                        || keys.size() > PATTERNS_MAX
+                        || orEmpty(request.file()).isEmpty()
+                        || keys.stream().anyMatch(key -> orEmpty(key).isEmpty())))
+            throw FileRequests.invalid(
+                    "keys: not accepted (expected: 1.." + PATTERNS_MAX + " keys, and the file that has them)");
+        if (request.mode() != null && !Set.of("dry-run", "draft", "release").contains(request.mode()))
+            throw FileRequests.invalid("mode: unknown (expected: dry-run, draft or release)");
+        if (orEmpty(request.message()).length() > Release.MESSAGE_LENGTH_MAX / 4)
+            throw FileRequests.invalid(
+                    "message: too long (expected: <= " + Release.MESSAGE_LENGTH_MAX / 4 + " characters)");
+    }
+
+    private static FileComparison.Plan planFile(
+            FileComparison comparison, Coordinate file, FileComparison.Selection selection) {
+        try {
+            return comparison.plan(selection);
+        } catch (AttuneException e) {
+            throw new AttuneException(e.code(), file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Delivered<PromoteResponse> execute(Principal caller, PromotionPlan plan, PromoteRequest request) {
+        List<FileEdit.PutEncrypted> puts = plan.puts();
+        if (puts.isEmpty()) {
+            boolean releases = request.mode() == null || request.mode().equals("release");
+            List<String> withdrawn =
+                    releases ? releaser.withdrawObsolete(caller, plan, request).withdrawn() : List.of();
+            return Delivered.atOnce(plan.toResponse("unchanged", null, null, withdrawn));
+        }
+        if (request.digest() != null && !request.digest().equals(plan.digest()))
+            throw new AttuneException(
+                    ErrorCode.CONFLICT, "A file was released after the plan was made. Review the new plan.");
+        long bytes = puts.stream().mapToLong(put -> put.content().size()).sum();
+        if (puts.size() > Change.FILES_MAX || bytes > Change.BYTES_MAX)
+            throw new AttuneException(
+                    ErrorCode.TOO_LARGE,
+                    "files: " + puts.size() + " with " + bytes + " bytes (expected: <= " + Change.FILES_MAX
+                            + " with <= " + Change.BYTES_MAX + " bytes; promote one "
+                            + (plan.scope().application().isEmpty() ? "application" : "file") + " at a time)");
+        pipeline.prepare(plan.toDryRun());
+        // Even a dry run returns the secrets encrypted for the target.
+        for (FileComparison.Plan each : plan.files())
+            if (each.put() != null)
+                secretReads.recordCopy(caller, plan.scope().from(), each.put().file(), each.copiedSecrets());
+        return "dry-run".equals(request.mode())
+                ? Delivered.atOnce(plan.toResponse("planned", null, null, List.of()))
+                : releaser.release(caller, plan, request);
+    }
+}

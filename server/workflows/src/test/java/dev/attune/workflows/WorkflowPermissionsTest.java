@@ -1,0 +1,149 @@
+package dev.attune.workflows;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Verb;
+import dev.attune.api.drafts.DraftRequest;
+import dev.attune.api.promotion.PromoteRequest;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.Reservation;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.auth.ServiceMatrix;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.InstanceService;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.publish.FileServices;
+import dev.attune.services.retention.ReleaseRetention;
+import dev.attune.services.rollouts.GuardCheck;
+import dev.attune.services.rollouts.RolloutNode;
+import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.search.FileSearch;
+import dev.attune.services.secrets.SecretReadLog;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.services.settings.SettingsService;
+import dev.attune.services.transfer.EnvironmentExporter;
+import dev.attune.workflows.apply.ApplyService;
+import dev.attune.workflows.bulk.BulkFileService;
+import dev.attune.workflows.catalog.CatalogService;
+import dev.attune.workflows.drafts.DraftService;
+import dev.attune.workflows.overview.AbandonedReleases;
+import dev.attune.workflows.overview.OverviewService;
+import dev.attune.workflows.promotion.PromotionScope;
+import dev.attune.workflows.promotion.PromotionService;
+import dev.attune.workflows.timeline.TimelineService;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Every method of every workflow, called by every kind of caller. A method without a row fails the test. */
+final class WorkflowPermissionsTest {
+    private static final Coordinate FILE = new Coordinate("prod", "orders", "default", "application.yaml");
+
+    private final StoreKeyspace store = new StoreKeyspace();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final ServiceMatrix matrix = new ServiceMatrix();
+
+    @AfterEach
+    void close() {
+        timer.shutdownNow();
+        store.close();
+    }
+
+    @Test
+    void everyMethod_checksItsPermissions() {
+        describe();
+
+        matrix.check(
+                ApplyService.class,
+                BulkFileService.class,
+                CatalogService.class,
+                DraftService.class,
+                OverviewService.class,
+                PromotionService.class,
+                TimelineService.class);
+    }
+
+    private void describe() {
+        Clock clock = Clock.systemUTC();
+        Audit audit = new Audit(clock);
+        KeyspaceClient reads = new KeyspaceClient(store);
+        FileServices files = FileServices.create(store, clock);
+        InstanceDirectory instances = InstanceDirectory.ofSingleNode(store, clock);
+        var given =
+                new RolloutNode.Dependencies(store, Runnable::run, timer, () -> false, clock, MemoryBudget.ofHeap());
+        RolloutParts rollouts =
+                new RolloutParts(given, files.pipeline(), files.reader(), instances, audit, GuardCheck.NONE);
+        InstanceService fleet = new InstanceService(instances, files.reader());
+        ChangeService changes = new ChangeService(reads, files.pipeline(), rollouts.service(), audit, clock);
+
+        promotions(files, new SettingsService(reads, audit), changes);
+        ApplyAndCatalogRows.add(matrix, store, files, changes, audit);
+        OverviewService overview = new OverviewService(new OverviewService.Sources(
+                files.reader(),
+                new SettingsService(reads, audit),
+                changes,
+                rollouts.rollouts(),
+                fleet,
+                new AbandonedReleases(reads),
+                (by, environment) -> List.of(),
+                () -> {
+                    throw new AttuneException(ErrorCode.UNAVAILABLE, "There is no cluster here.");
+                }));
+        TimelineService timeline = new TimelineService(
+                files.reader(), changes, rollouts.rollouts(), (by, environment, application) -> List.of());
+        Reservation memory = MemoryBudget.ofHeap().responses().reservation();
+        matrix.row(
+                "TimelineService.of/6",
+                Set.of(Verb.READ),
+                by -> timeline.of(by, "prod", "orders", Long.MAX_VALUE, 10, memory));
+        matrix.row("OverviewService.of/1", Permission.KNOWN, overview::of);
+        ReleaseRetention retention = new ReleaseRetention(
+                reads, audit, Clock.systemUTC(), files.pipeline().rolloutIndex());
+        bulk(new BulkFileService(
+                files.reader(),
+                new SettingsService(reads, audit),
+                Secrets.none(),
+                retention,
+                new SecretReadLog(reads, audit)));
+    }
+
+    private void promotions(FileServices files, SettingsService settings, ChangeService changes) {
+        DraftRequest draft = new DraftRequest("a: 1", null, null, null);
+        matrix.row(
+                "DraftService.edit/3", Set.of(Verb.READ), by -> new DraftService(files.reader()).edit(by, FILE, draft));
+        var service = new PromotionService(
+                new KeyspaceClient(store), files, settings, changes, Secrets.none(), new Audit(Clock.systemUTC()));
+        PromotionScope scope = new PromotionScope("staging", "prod", "orders", "", "");
+        matrix.row("PromotionService.compare/2", Set.of(Verb.READ), by -> service.compare(by, scope));
+        var request =
+                new PromoteRequest("staging", "orders", null, null, null, null, null, null, null, null, null, null);
+        matrix.row("PromotionService.promote/3", Set.of(Verb.EDIT), by -> service.promote(by, "prod", request));
+    }
+
+    private void bulk(BulkFileService bulk) {
+        FileSearch.Criteria sought =
+                new FileSearch.Criteria("a", Optional.of("prod"), Optional.empty(), Optional.empty(), Optional.empty());
+        EnvironmentExporter.Criteria exported = new EnvironmentExporter.Criteria("prod", Optional.empty(), false);
+        ImportCheckRequest body = new ImportCheckRequest(null, List.of());
+        matrix.row("BulkFileService.search/2", Permission.KNOWN, by -> bulk.search(by, sought));
+        matrix.row(
+                "BulkFileService.export/3",
+                Set.of(Verb.READ),
+                by -> bulk.export(
+                        by, exported, MemoryBudget.ofHeap().responses().reservation()));
+        matrix.row("BulkFileService.checkImport/3", Set.of(Verb.EDIT), by -> bulk.checkImport(by, "prod", body));
+        matrix.row("BulkFileService.purge/4", Set.of(Verb.ADMIN), by -> bulk.purge(by, FILE, 1, ""));
+        matrix.row("BulkFileService.findExposed/2", Set.of(Verb.READ), by -> bulk.findExposed(by, FILE));
+        matrix.row("BulkFileService.retain/2", Set.of(Verb.ADMIN), by -> bulk.retain(by, "prod"));
+    }
+}

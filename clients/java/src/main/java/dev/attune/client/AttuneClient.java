@@ -160,7 +160,7 @@ public final class AttuneClient implements AutoCloseable {
         dispatcher.close();
         disk.shutdown();
         try {
-            // The newest configuration is what the next start may need.
+            // Let the offline cache be written, because the next start may need the newest configuration.
             disk.awaitTermination(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

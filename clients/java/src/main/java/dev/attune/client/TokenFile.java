@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * A credential in a file that may be replaced while the program runs, as secrets that are mounted into containers are.
- * One that cannot be read for a moment leaves the last that could. Safe to share.
+ * Supplies a token from a file that may be replaced at run time, such as a secret mounted into a container. While the
+ * file cannot be read, supplies the last token that was read. Thread-safe.
  */
 final class TokenFile implements Supplier<String> {
     private static final System.Logger LOG = System.getLogger(TokenFile.class.getName());
@@ -20,8 +20,10 @@ final class TokenFile implements Supplier<String> {
     private volatile String last;
 
     /**
-     * @throws UncheckedIOException when there is no such file, or it cannot be read
-     * @throws UnreadableTextException when it holds no credential
+     * Reads the token for the first time.
+     *
+     * @throws UncheckedIOException if the file is missing or cannot be read
+     * @throws UnreadableTextException if it contains no token
      */
     TokenFile(Path path) {
         this.path = path;

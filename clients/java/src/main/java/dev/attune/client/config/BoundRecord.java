@@ -15,14 +15,14 @@ public abstract sealed class BoundRecord<T> implements AutoCloseable permits Bou
     private final Config.Registration guard;
     private volatile Made<T> made;
 
-    /** A record and the state it was made from. */
+    /** A record and the snapshot that it was bound from. */
     private record Made<T>(ConfigSnapshot snapshot, T value) {}
 
     BoundRecord(Config config, String prefix, Class<T> type) {
         this.config = config;
         this.prefix = prefix;
         this.type = type;
-        // Guarded first: what is put in force from here on was checked.
+        // Register the validator first, so that every later update is validated before it becomes active.
         this.guard = config.guard(change -> check(change, true), change -> check(change, false));
         try {
             this.made = make(config.current(), true);
@@ -32,7 +32,7 @@ public abstract sealed class BoundRecord<T> implements AutoCloseable permits Bou
         }
     }
 
-    /** @param recording whether the keys count as used, which those of a dry run do not */
+    /** @param recording whether to mark the keys as used; false for a dry run */
     private Made<T> make(ConfigSnapshot snapshot, boolean recording) {
         // A masked key must not pass for a missing key, which would get its default.
         if (!prefix.isEmpty())
@@ -63,7 +63,7 @@ public abstract sealed class BoundRecord<T> implements AutoCloseable permits Bou
             made = next;
             return next.value;
         } catch (AttuneException e) {
-            // A state that was under way while this was bound, or came after close, was not checked for it.
+            // An update that was in progress during binding, or arrived after close, was not validated for this record.
             return last.value;
         }
     }

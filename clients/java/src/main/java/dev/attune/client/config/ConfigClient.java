@@ -123,7 +123,7 @@ public final class ConfigClient {
             boolean answered = await(feed, begun, HURRY);
             if (!answered) session.hurry();
             answered = answered || await(feed, begun, copy.isPresent() ? patience : startTimeout);
-            // The copy is for when no member answers: one that is connected is about to.
+            // The offline cache is only for when no node responds, and a connected node is about to respond.
             if (!answered && session.isConnected()) answered = await(feed, begun, startTimeout);
             if (!answered) feed.useLocalCopy();
         } catch (InterruptedException e) {

@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subscription: turns updates into snapshots, saves them and tells listeners. The snapshot in force is one
- * reference, swapped under this object's lock and read without it.
+ * One subscription: turns updates into snapshots, saves them and notifies listeners. The active snapshot is a single
+ * reference, which is replaced under this object's lock and read without it.
  */
 final class ConfigFeed extends Stream {
     private static final System.Logger LOG = System.getLogger(ConfigFeed.class.getName());
@@ -55,7 +55,7 @@ final class ConfigFeed extends Stream {
     private final CountDownLatch answered = new CountDownLatch(1);
     private final AtomicReference<SnapshotStore.@Nullable Saved> toSave = new AtomicReference<>();
     private volatile ConfigSnapshot current;
-    // What the server has; what is in force lags behind it while a state is being checked, or was vetoed.
+    // The server's latest snapshot. The active one lags behind while this one is being validated or was rejected.
     private volatile ConfigSnapshot offered;
     private volatile long reportedNanos;
     private volatile @Nullable AttuneException failure;
@@ -78,8 +78,8 @@ final class ConfigFeed extends Stream {
     /**
      * The resources that all subscriptions of a client share.
      *
-     * @param listeners runs listeners, one after the other
-     * @param disk runs what waits for a disk
+     * @param listeners runs listeners one at a time
+     * @param disk runs disk I/O
      */
     record Resources(
             Executor listeners,
@@ -125,7 +125,7 @@ final class ConfigFeed extends Stream {
 
     private void say(Answer answer) {
         String reason = answer.reason();
-        // An earlier node would show a baseline as a key that is not in effect.
+        // An older node would show a baseline as a key that is not in effect.
         if (answer.kind() == Answer.Kind.RESTART_NEEDED && !supportsBaselines()) reason = "";
         Answer sent = new Answer(answer.kind(), answer.rollout(), answer.step(), reason);
         session.say(this, id -> new ClientFrame.Answered(id, sent));
@@ -140,7 +140,7 @@ final class ConfigFeed extends Stream {
         return reporter;
     }
 
-    /** Begins to tell what the program measures when it is asked for the first time. */
+    /** Returns the application's metrics. The first call starts reporting them. */
     Signals signals() {
         Signals present = signals.get();
         if (present != null) return present;
@@ -185,7 +185,7 @@ final class ConfigFeed extends Stream {
         return voting.add(participant, current.source() == ConfigSource.NONE ? -1 : current.revision());
     }
 
-    /** Puts no further state in force until the result is closed; what comes meanwhile is decided then, in order. */
+    /** Pauses updates until the result is closed. Updates that arrive meanwhile are then processed in order. */
     Config.Registration hold() {
         return decisions.hold();
     }
@@ -202,7 +202,7 @@ final class ConfigFeed extends Stream {
         return vetoes.get();
     }
 
-    /** For how long what is in force may have been behind, in nanoseconds; 0 while the server is being followed. */
+    /** Returns how long the active snapshot may have been stale, in nanoseconds; 0 while the subscription is live. */
     long staleNanos() {
         ConfigSnapshot now = current;
         if (now.source() == ConfigSource.SNAPSHOT)
@@ -224,12 +224,12 @@ final class ConfigFeed extends Stream {
         return ended != null ? ended : session.refusal().orElse(null);
     }
 
-    /** Remembers a local copy, so that the server cannot move this process behind it (S5). */
+    /** Records the offline cache, so that updates with an older revision are refused (guarantee S5). */
     synchronized void pin(SnapshotStore.Saved saved) {
         pin = saved;
     }
 
-    /** Puts the local copy in force, unless the server has answered meanwhile. */
+    /** Activates the offline cache, unless the server has responded in the meantime. */
     synchronized void useLocalCopy() {
         SnapshotStore.Saved saved = pin;
         if (saved == null || offered.source() == ConfigSource.CENTRE) return;
@@ -252,11 +252,12 @@ final class ConfigFeed extends Stream {
         ConfigSnapshot now = offered;
         reporter.again();
         if (instance.canRestart()) decisions.execute(restarts::reconnected);
-        // A new connection was made with the present token; a later start has no other to check the copy with.
+        // The new connection uses the current token. Sign the cache with it, because the next start has no other.
         SnapshotStore store = resources.store();
         if (store != null && store.isSignedWithFormer()) keep(pin);
-        // A local copy is checked against the complete state, so that an answer comes even when nothing changed. So is
-        // what a member of the first release has resolved, because this one leaves that to the program.
+        // A client on the offline cache requests the complete state, so that it gets a response even if nothing
+        // changed. So does a client whose placeholders an older node resolved, because this node leaves that to the
+        // client.
         boolean votes = role != SubscriptionRole.OBSERVER;
         // An older node sends content as written only to clients that vote.
         boolean asWritten = votes ? isAsWritten() : supportsKeyStatus();
@@ -265,7 +266,10 @@ final class ConfigFeed extends Stream {
         return new ClientFrame.Subscribe(streamId, instance, files, after, WINDOW_BYTES, votes, asWritten);
     }
 
-    /** Tools on every resources let the session thread sleep. Applications keep its quicker detection of a dead node. */
+    /**
+     * Observers and agents, which run on every host, let the session thread sleep. Applications need it awake to detect
+     * a dead node quickly.
+     */
     @Override
     protected boolean allowsIdle() {
         return role != SubscriptionRole.INSTANCE;
@@ -294,7 +298,7 @@ final class ConfigFeed extends Stream {
             session.credit(this, bytes);
             return;
         }
-        // Without guards a state is in force at once; behind one that is still being checked it waits its turn.
+        // Without validators, an update becomes active immediately, unless an earlier one is still being validated.
         Optional<ConfigSnapshot> decided = rollouts.findDecided(current, next);
         boolean ask = decided.isEmpty()
                 && (!voting.isEmpty() || voting.findMaskedKey(current, next).isPresent());
@@ -370,7 +374,7 @@ final class ConfigFeed extends Stream {
                 session.credit(this, bytes);
                 return;
             }
-            // Laid over what was offered when it came: what is offered later may stand on something else.
+            // Apply it to the snapshot that was offered when it arrived, because later ones may have another base.
             trial = offered.after(update, resources.clock().millis());
         }
         ConfigSnapshot wouldCome = trial;
@@ -388,7 +392,7 @@ final class ConfigFeed extends Stream {
         try {
             return checkAndActivate(next);
         } finally {
-            // Only afterwards: a later update must not become active while this one is being checked.
+            // Decrement last: a later update must not become active while this one is being validated.
             undecided.decrementAndGet();
         }
     }
@@ -468,7 +472,7 @@ final class ConfigFeed extends Stream {
         return new Notification(new ConfigChange(before, next), back, generation);
     }
 
-    /** A misspelt name looks like an application that has no configuration yet. */
+    /** Logs a warning, because a misspelled name looks like an application that has no configuration yet. */
     private void warnOfNothing() {
         LOG.log(
                 System.Logger.Level.WARNING,

@@ -100,7 +100,8 @@ public final class ConfigSnapshot {
     }
 
     /**
-     * The first file that has a key wins: files in the order they were asked for, else by name. Lists are taken whole.
+     * Merges the keys of all files. The first file that has a key wins, in the requested order or else by name. A list
+     * is taken from one file as a whole.
      */
     private static Map<String, String> merge(Map<String, FileContent> files, List<String> order) {
         MergedKeys merged = new MergedKeys();
@@ -109,7 +110,7 @@ public final class ConfigSnapshot {
             Map<String, String> keys = file == null ? null : file.keys();
             if (file == null || keys == null) continue;
             Map<String, String> written = new LinkedHashMap<>(keys);
-            // Without layers a member has resolved them: what looks like a placeholder now is text.
+            // A file without layers was resolved by the node, so whatever looks like a placeholder is literal text.
             if (file.layers().isEmpty()) written.replaceAll((key, value) -> Placeholders.ofText(value));
             merged.add(written);
         }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Text ↔ typed values. A value of the wrong form fails with {@code INVALID_ARGUMENT} and is not repeated in full. */
+/** Parses typed values. An invalid value fails with {@code INVALID_ARGUMENT}, and the message truncates it. */
 final class ConfigValues {
     private static final int SHOWN_MAX = 40;
 

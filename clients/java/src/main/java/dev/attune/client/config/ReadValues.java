@@ -4,9 +4,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a program has read of one snapshot, so that reading it again is one look into a table. Callable from any thread. */
+/**
+ * Caches the values that the application has read from one snapshot, so that a repeated read is one map lookup.
+ * Thread-safe.
+ */
 final class ReadValues {
-    /** A program may make up keys without end; further ones are looked up and parsed each time. */
+    /** An application may generate any number of keys. Those over the limit are looked up and parsed on each read. */
     private static final int KEYS_MAX = 10_000;
 
     private final ConfigSnapshot snapshot;
@@ -26,8 +29,8 @@ final class ReadValues {
         return value(key).text;
     }
 
-    /** @param parser makes the same immutable value of the same text */
-    @SuppressWarnings("unchecked") // What a parser has made is of that parser's type.
+    /** @param parser must return equal, immutable values for equal text */
+    @SuppressWarnings("unchecked") // The cached result came from the same parser, so it has the parser's type.
     <T> T parsed(String key, T otherwise, String expected, Function<String, T> parser) {
         Value value = value(key);
         if (value.text == null) return otherwise;

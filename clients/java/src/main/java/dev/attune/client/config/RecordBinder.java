@@ -16,9 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a record out of the keys below a prefix. A component {@code maxSize} reads {@code max-size}, {@code maxSize} or
- * {@code max_size}; records nest; lists read {@code name[0]…} or a value with commas; {@code Map<String, String>} takes
- * all keys below its name; {@code Optional} may be absent. What the record's constructor refuses is the value's fault.
+ * Binds the keys below a prefix to a record. A component {@code maxSize} reads {@code max-size}, {@code maxSize} or
+ * {@code max_size}. Records can be nested. A list reads {@code name[0]} and so on, or a comma-separated value. A
+ * {@code Map<String, String>} takes all keys below its name, and an {@code Optional} may be absent. An exception from
+ * the record's constructor is reported as an invalid value.
  */
 final class RecordBinder {
     private final Map<String, String> keys;
@@ -28,12 +29,12 @@ final class RecordBinder {
         this.keys = keys;
     }
 
-    /** The keys that were looked at. */
+    /** Returns the keys that were looked up. */
     List<String> read() {
         return read;
     }
 
-    /** Fails with {@code INVALID_ARGUMENT} and the key that does not fit. */
+    /** Binds a record. Fails with {@code INVALID_ARGUMENT} and names the invalid key. */
     <T> T bind(String prefix, Class<T> type) {
         RecordComponent[] components = type.getRecordComponents();
         if (components == null) throw new IllegalArgumentException("type: " + type.getName() + " (expected: a record)");
@@ -123,7 +124,7 @@ final class RecordBinder {
         return ((ParameterizedType) type).getActualTypeArguments()[0];
     }
 
-    /** The spelling that the configuration uses, or the one with dashes when it uses none. */
+    /** Returns the key as the configuration spells it, or in kebab case if the configuration does not have it. */
     private String name(String prefix, String component) {
         String dashed = component.replaceAll("([a-z0-9])([A-Z])", "$1-$2").toLowerCase(java.util.Locale.ROOT);
         String start = prefix.isEmpty() ? "" : prefix + ".";

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription's part in rollouts: steps {@link Participation} and carries out what it says. Directives are handed in
- * on the listener thread, behind the decisions on the updates before them; the other methods are for any thread.
+ * A subscription's side of rollouts: drives {@link Participation} and performs its actions. Directives are handled on
+ * the listener thread, after the decisions on earlier updates. The other methods can be called from any thread.
  */
 final class RolloutPart {
     private static final System.Logger LOG = System.getLogger(RolloutPart.class.getName());
@@ -37,9 +37,9 @@ final class RolloutPart {
      * @param current the active state
      * @param rejected returns the latest state whose changes may be held back, or null
      * @param clusterId the id of the server cluster
-     * @param say sends an answer; one that is lost is asked for again
-     * @param disk runs what waits for a disk
-     * @param store null when nothing is kept on disk: then a prepared state is held in memory only
+     * @param say sends a response; the server repeats its directive if the response is lost
+     * @param disk runs disk I/O
+     * @param store null without an offline cache, in which case a prepared state is held in memory only
      */
     record Subscription(
             Supplier<ConfigSnapshot> current,
@@ -56,7 +56,7 @@ final class RolloutPart {
         this.subscription = subscription;
     }
 
-    /** A staged state was found on disk. */
+    /** Records that a staged state was found on disk. */
     synchronized void restored(SnapshotStore.Staged staged, ConfigSnapshot trial) {
         core.restored(staged.rollout(), staged.step(), trial);
     }

@@ -44,12 +44,12 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Local copies of one subscription's configuration: the newest three, each complete and signed, readable by its owner
- * only (S4). A copy becomes visible by a rename after it is on disk, so a crash leaves the former ones.
+ * The offline cache of one subscription: the three newest snapshots, each complete, signed and readable only by its
+ * owner (guarantee S4). A file is fsynced and then renamed into place, so a crash leaves the earlier ones intact.
  *
- * <p>The signature is an HMAC under the client's token: whoever can write to the directory but does not hold the token
- * cannot make this program start with other values. An identity token rotates, so its issuer and subject are the key. They are not secret, and
- * only the directory's permissions protect such a copy.
+ * <p>The signature is an HMAC keyed with the client's token, so someone who can write to the directory but lacks the
+ * token cannot make the application start with other values. An identity token rotates, so its issuer and subject are
+ * the key. They are not secret, and only the directory's permissions protect such a cache.
  */
 final class SnapshotStore {
     static final int GENERATIONS = 3;
@@ -64,11 +64,11 @@ final class SnapshotStore {
     private static final int REVISION_LENGTH = 17;
     private static final String STAGED = ".staged";
     private static final String FAILED = "failed";
-    // The longest deadline of a rollout: what is older than that was decided while this process was away.
+    // The longest deadline of a rollout. Anything older was decided while this process was down.
     private static final long STAGED_MILLIS_MAX = 7L * 24 * 3600 * 1000;
     private static final System.Logger LOG = System.getLogger(SnapshotStore.class.getName());
 
-    // The label by which a program tells its version; another version reads the same configuration.
+    // The label with the application's version. It is ignored, because other versions read the same configuration.
     private static final String VERSION = "service.version";
     private static final Pattern FIRST_NAMES = Pattern.compile("[0-9a-f]{8}");
 
@@ -76,13 +76,13 @@ final class SnapshotStore {
     private final InstanceSpec instance;
     private final List<String> files;
     private final Supplier<@Nullable String> secret;
-    // Copies of the same files in the same place, whatever the labels.
+    // The name prefix of all snapshots of these files in this environment, application and overlay, with any labels.
     private final String anyLabels;
     private final String name;
     private final String stagedName;
     private volatile @Nullable String signedWith;
 
-    /** @param secret what copies are signed with, asked each time; null for nothing that others do not know */
+    /** @param secret supplies the signing secret, and is called each time; it returns null to sign without a secret */
     SnapshotStore(Path directory, Supplier<@Nullable String> secret, InstanceSpec instance, List<String> files) {
         this.directory = directory;
         this.secret = secret;
@@ -98,7 +98,7 @@ final class SnapshotStore {
 
     private String place() {
         String place = instance.environment() + "~" + instance.application() + "~" + instance.cluster() + "~";
-        // File systems end names at 255 bytes.
+        // File systems limit names to 255 bytes.
         return place.length() <= PLACE_LENGTH_MAX ? place : "long~" + hash(place, 16) + "~~";
     }
 
@@ -110,27 +110,27 @@ final class SnapshotStore {
         return secret == null ? "" : TokenForms.toStableForm(secret);
     }
 
-    /** Whether what was written last is signed with a credential that has been replaced since. */
+    /** Returns whether the last file was signed with a token that has since been replaced. */
     boolean isSignedWithFormer() {
         String last = signedWith;
         return last != null && !last.equals(toKey(secret.get()));
     }
 
     /**
-     * A copy.
+     * A cached snapshot.
      *
-     * @param savedMillis when it came from the server, in milliseconds since 1970
+     * @param savedMillis when it was received from the server, in epoch milliseconds
      */
     record Saved(String clusterId, long savedMillis, ConfigUpdate state) {}
 
     /**
-     * A state that this instance has agreed to, and that is not decided yet.
+     * A state that this instance has accepted, and whose rollout is not decided yet.
      *
-     * @param step of the rollout when it was written
+     * @param step the step of the rollout when the state was written
      */
     record Staged(long rollout, long step, Saved saved) {}
 
-    /** Saves a copy, unless it is recorded as failed. */
+    /** Saves a snapshot, unless it is recorded as failed. */
     void save(Saved saved) throws IOException {
         if (findFailure(saved).isPresent()) return;
         write(name, fileOf(saved.state().revision()), encoded(new Encoder(4096), saved));
@@ -207,7 +207,7 @@ final class SnapshotStore {
         return ConfigCodec.write(payload, saved.state()).toArray();
     }
 
-    /** Writes and syncs what was agreed to: when this returns, it survives the process and the machine (R3). */
+    /** Writes and fsyncs an accepted state, so that it survives a crash of the process or the host (guarantee R3). */
     void stage(Staged staged) throws IOException {
         Encoder payload = new Encoder(4096).varint(staged.rollout()).varint(staged.step());
         write(stagedName, stagedFile(staged.rollout()), encoded(payload, staged.saved()));
@@ -222,7 +222,7 @@ final class SnapshotStore {
         Files.deleteIfExists(stagedFile(rollout));
     }
 
-    /** What is staged, whole and not from long ago; anything else is removed. */
+    /** Returns the staged states that are intact and have not expired, and deletes the others. */
     List<Staged> staged(long nowMillis) {
         List<Staged> found = new ArrayList<>();
         try {
@@ -243,7 +243,7 @@ final class SnapshotStore {
         return found;
     }
 
-    /** @param label of what is written, so that a file of another kind or instance does not pass for it */
+    /** @param label is included in the signature, so that a file of another kind or instance cannot be substituted */
     private void write(String label, Path target, byte[] body) throws IOException {
         signedWith = toKey(secret.get());
         makeDirectory();
@@ -298,21 +298,21 @@ final class SnapshotStore {
         try (FileChannel open = FileChannel.open(directory, StandardOpenOption.READ)) {
             open.force(true);
         } catch (IOException e) {
-            // Some systems cannot sync a directory; the copy itself is on disk.
+            // Some systems cannot fsync a directory. The file itself is already on disk.
             LOG.log(System.Logger.Level.DEBUG, "directory not synced", e);
         }
     }
 
     /**
-     * The newest copy that is whole; damaged ones are passed over. Without one under the present labels, one under others
-     * will do: what they choose is seldom more than a gray release.
+     * Returns the newest intact snapshot, skipping corrupt ones. If there is none for the current labels, uses one for
+     * other labels, because labels rarely select more than a canary (gray) release.
      */
     Optional<Saved> load() {
         List<Path> all = new ArrayList<>();
         try {
             all.addAll(withSuffix(name + ".", SUFFIX));
             newestFirst(withSuffix(anyLabels, SUFFIX)).forEach(all::add);
-            // The first format named copies by one hash over everything.
+            // The first format named each file with a single hash of the whole subscription.
             newestFirst(withSuffix(place(), SUFFIX))
                     .filter(SnapshotStore::hasFirstName)
                     .forEach(all::add);
@@ -331,7 +331,7 @@ final class SnapshotStore {
         return Optional.empty();
     }
 
-    /** Whether a copy that does not say whose it is can be this subscription's. */
+    /** Returns whether a snapshot in the first format, which does not name its subscription, can belong to this one. */
     private boolean fits(Saved saved) {
         List<String> clusters = List.of(instance.cluster(), instance.dataCentre(), Coordinate.DEFAULT_CLUSTER);
         Set<String> names = new HashSet<>();
@@ -342,7 +342,7 @@ final class SnapshotStore {
         return files.isEmpty() || names.equals(Set.copyOf(files));
     }
 
-    /** A copy's file is called by its label, its revision and the suffix. */
+    /** Returns the label of a snapshot file, whose name consists of the label, the revision and the suffix. */
     private static String label(Path copy) {
         String file = copy.getFileName().toString();
         int end = file.length() - SUFFIX.length() - REVISION_LENGTH;
@@ -367,9 +367,9 @@ final class SnapshotStore {
         return saved;
     }
 
-    /** The signed part of a file. */
+    /** Verifies the signature of a file and returns the signed part. */
     private byte[] body(String label, Path file) throws IOException {
-        // A link could lead anywhere; what this store writes are files.
+        // A symbolic link could point anywhere, and this store writes only regular files.
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) throw new MalformedException("not a file");
         long size = Files.size(file);
         if (size < MAGIC.length + SIGNATURE_LENGTH || size > BYTES_MAX)
@@ -384,7 +384,7 @@ final class SnapshotStore {
         return body;
     }
 
-    /** In falling order of their names. */
+    /** Returns the files with this prefix and suffix, in descending order of their names. */
     private List<Path> withSuffix(String start, String suffix) throws IOException {
         if (!Files.isDirectory(directory)) return List.of();
         try (Stream<Path> files = Files.list(directory)) {

@@ -4,7 +4,10 @@ import dev.attune.model.config.ConfigUpdate;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the updates that a subscription must refuse: damaged ones, and those of another cluster or an earlier revision (S5). */
+/**
+ * Finds the updates that a subscription must refuse: corrupt ones, and those of another server cluster or an earlier
+ * revision (guarantee S5).
+ */
 final class UpdateValidator {
     private static final System.Logger LOG = System.getLogger(ConfigFeed.class.getName());
 
@@ -27,7 +30,7 @@ final class UpdateValidator {
     static Optional<String> findConflict(
             ConfigUpdate update, String cluster, ConfigSource source, SnapshotStore.@Nullable Saved known) {
         boolean sameCluster = known != null && known.clusterId().equals(cluster);
-        // A process never mixes two clusters; one that has read nothing yet follows the one that it is configured for.
+        // A process never mixes two clusters. If it has no values yet, it accepts the cluster it is configured for.
         if (known != null && !sameCluster && source != ConfigSource.NONE)
             return Optional.of("cluster " + cluster + " (expected: " + known.clusterId()
                     + "); to follow the new cluster, remove this application's local snapshots and start it again");

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The application's decision on a snapshot.
  *
- * @param state the snapshot that was judged last, which may hold back earlier rejected changes
+ * @param state the snapshot that was validated last, which may hold back earlier rejected changes
  * @param reason why it was rejected; empty if it was accepted
  */
 record UpdateVerdict(ConfigSnapshot state, String reason) {
     /**
-     * Judges a snapshot. If that fails while an earlier update is rejected, judges it again without that update's changes. The whole
-     * snapshot comes first, because a change of one key can repair another.
+     * Validates a snapshot. If that fails while an earlier update is rejected, validates it again without that update's
+     * changes. The whole snapshot comes first, because a change of one key can repair another.
      *
      * @param rejected the latest snapshot before {@code next}, unless all of it is active
      * @param validators returns the reason to reject a change, or an empty text

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How a class of values is read from text. */
+/** The parser of a value type, with a description of valid values for error messages. */
 record ValueType<T>(String expected, Function<String, T> parser) {
     private static final Map<Class<?>, ValueType<?>> KNOWN = Map.ofEntries(
             Map.entry(String.class, new ValueType<>("text", text -> text)),
@@ -34,7 +34,7 @@ record ValueType<T>(String expected, Function<String, T> parser) {
             boolean.class,
             Boolean.class);
 
-    /** How {@code type} is read; null when it is no single value. */
+    /** Returns the parser for {@code type}, or null if it is not a supported scalar type. */
     @SuppressWarnings("unchecked")
     static <T> @Nullable ValueType<T> find(Class<T> type) {
         Class<?> box = BOXES.getOrDefault(type, type);
@@ -42,7 +42,7 @@ record ValueType<T>(String expected, Function<String, T> parser) {
         return (ValueType<T>) KNOWN.get(box);
     }
 
-    /** How {@code type} is read. */
+    /** Returns the parser for {@code type}. Throws {@link IllegalArgumentException} if there is none. */
     static <T> ValueType<T> of(Class<T> type) {
         ValueType<T> found = find(type);
         if (found == null)

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The guards and participants of one subscription, which are called one after the other. */
+/** The validators and participants of one subscription, which are called sequentially. */
 final class Voting {
     private static final System.Logger LOG = System.getLogger(Voting.class.getName());
 
@@ -17,9 +17,9 @@ final class Voting {
     private final CopyOnWriteArrayList<Taking> participants = new CopyOnWriteArrayList<>();
 
     /**
-     * A participant, by identity: the same may be added twice.
+     * One registration of a participant. The same participant may be registered twice.
      *
-     * @param since the revision in force when it was added: what brought that is no change to it
+     * @param since the active revision at registration. The participant is not notified of changes up to this revision
      */
     private record Taking(ConfigParticipant participant, AtomicLong since) {}
 
@@ -40,7 +40,7 @@ final class Voting {
         return () -> guards.remove(guard);
     }
 
-    /** Adds a guard, and the form of it that has no side effects. */
+    /** Adds a validator, and its variant without side effects for dry runs. */
     Config.Registration add(ConfigGuard guard, ConfigGuard forDryRuns) {
         guards.add(guard);
         dryRunGuards.add(forDryRuns);
@@ -57,7 +57,7 @@ final class Voting {
         return () -> participants.remove(one);
     }
 
-    /** Whether there is anybody to ask. */
+    /** Returns whether there is no validator and no participant. */
     boolean isEmpty() {
         return guards.isEmpty() && participants.isEmpty();
     }
@@ -105,7 +105,7 @@ final class Voting {
         try {
             return ask.get().orElse("");
         } catch (Throwable e) {
-            // A check that fails must not let through what it was to check, whatever it throws.
+            // A validator that throws anything rejects the change.
             LOG.log(System.Logger.Level.DEBUG, "a configuration guard failed", e);
             return describe(e);
         }

@@ -7,7 +7,7 @@ import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.ServerFrame;
 import java.util.function.LongFunction;
 
-/** A call that is answered with a release. */
+/** A call whose response is a release. */
 final class FileCall extends Call<FileRelease> {
     private final LongFunction<ClientFrame> frame;
 
@@ -33,7 +33,7 @@ final class FileCall extends Call<FileRelease> {
 
     @Override
     protected void failed(ErrorCode code, String message) {
-        // The base may have gone because an earlier attempt of this very call replaced it.
+        // The conflict may be with an earlier attempt of this same call, which replaced the base release.
         boolean open = code == ErrorCode.CONFLICT && wasRepeated();
         completeExceptionally(new AttuneException(open ? ErrorCode.OUTCOME_UNKNOWN : code, message));
     }

@@ -77,7 +77,7 @@ public final class FileClient {
         return session.submit(new FileCall(false, id -> new ClientFrame.ReadFile(id, file, number), timeoutNanos));
     }
 
-    /** Number of the current release, 0 for none. */
+    /** Returns the number of the current release, or 0 if there is none. */
     private CompletableFuture<Long> current(Coordinate file) {
         return read(file).handle((found, error) -> {
             if (error == null) return found.release().number();

@@ -7,12 +7,12 @@ import dev.attune.model.session.ServerFrame;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A lease or compaction call: changes the store but repeats harmlessly. */
+/** A lease or compaction call. It changes the store, but is safe to retry. */
 final class ControlCall extends Call<WriteOutcome> {
     private final LongFunction<ClientFrame> frame;
     private final @Nullable ErrorCode doneCode;
 
-    /** @param doneCode the refusal which, on a repeat, shows that an earlier attempt was carried out */
+    /** @param doneCode the error code that, on a retry, shows that an earlier attempt was applied */
     ControlCall(LongFunction<ClientFrame> frame, @Nullable ErrorCode doneCode, long timeoutNanos) {
         super(true, timeoutNanos);
         this.frame = frame;

@@ -187,7 +187,7 @@ public final class KvClient {
             watch.start(startRevision);
             return watch;
         }
-        // Where "now" is must be known before the first event, else a loss of the connection could hide some.
+        // Read the current revision first. Otherwise a disconnect before the first event could lose events.
         range(Operation.Range.of(KeyRange.key(range.start())).withView(Operation.View.COUNT_ONLY))
                 .whenComplete((read, error) -> {
                     if (error == null) watch.start(read.revision() + 1);

@@ -7,7 +7,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.ServerFrame;
 
-/** A read; repeated freely. */
+/** A read, which is always safe to retry. */
 final class ReadCall extends Call<ServerFrame.Result> {
     private final Operation operation;
     private final ReadMode mode;

@@ -62,13 +62,13 @@ public final class Watch implements AutoCloseable {
             try {
                 notice.run();
             } catch (Throwable e) {
-                // Errors, too: the watch goes on, and so do those of others.
+                // This includes errors, so that this watch and the others continue.
                 LOG.log(System.Logger.Level.WARNING, "a watch listener failed", e);
             }
         });
     }
 
-    /** The wire side; its fields are guarded by its lock. */
+    /** The stream behind the watch. Its fields are guarded by {@code guard}. */
     private final class Feed extends Stream {
         private final Object guard = new Object();
         private WatchCursor cursor = new WatchCursor(0);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> a state: the whole configuration at one revision
  */
 public final class Participation<S> {
-    /** The maximum number of retained talks in each {@link Group}, except for open writes. */
+    /** The maximum number of retained rollouts in each {@link Group}, except for open writes. */
     static final int TALKS_MAX = 16;
 
     /** The maximum number of retained checked writes that were accepted and are not decided yet. */
@@ -35,7 +35,7 @@ public final class Participation<S> {
     private static final String STARTING = "it is still starting";
 
     private final BiPredicate<S, S> same;
-    // The least recently used talk comes first.
+    // By rollout, the least recently used first.
     private final Map<Long, Talk<S>> talks = new LinkedHashMap<>(TALKS_MAX, 0.75f, true);
     private String refusal = "";
     private boolean refusesAll;
@@ -66,7 +66,7 @@ public final class Participation<S> {
         /** Let the application validate this state, then call {@link Participation#voted}. */
         record Ask<S>(Directive directive, S trial) implements Act<S> {}
 
-        /** Write this state to disk and sync it, then call {@link Participation#staged}. */
+        /** Write this state to disk and fsync it, then call {@link Participation#staged}. */
         record Stage<S>(Directive directive, S trial) implements Act<S> {}
 
         /** Send this response. */
@@ -122,7 +122,7 @@ public final class Participation<S> {
      */
     public List<Act<S>> directed(Directive directive, @Nullable S trial) {
         Talk<S> talk = directive.kind() == Directive.Kind.DRY_RUN ? new Talk<>() : talk(directive.rollout());
-        // Of an earlier leader, or overtaken (R6).
+        // The directive is from an earlier leader or was superseded (guarantee R6).
         if (directive.step() < talk.step) return List.of();
         talk.step = directive.step();
         // The next process responds.
@@ -234,7 +234,7 @@ public final class Participation<S> {
     /** Records the result of {@link Act.Stage}. An empty reason means that the state is on disk. */
     public List<Act<S>> staged(Directive directive, String reason) {
         Talk<S> talk = talk(directive.rollout());
-        // Decided meanwhile: what was written must not stay.
+        // The rollout was decided in the meantime, so remove what was written.
         if (talk.accepted == null) return List.of(new Act.Unstage<>(directive.rollout()));
         if (talk.step != directive.step()) return List.of();
         if (!reason.isEmpty()) return say(directive, Answer.Kind.FAILED, reason);
@@ -257,12 +257,12 @@ public final class Participation<S> {
     private List<Act<S>> undo(Talk<S> talk, Directive directive) {
         List<Act<S>> acts = new ArrayList<>();
         S accepted = talk.accepted;
-        // After a switch it is the way back that tells the program.
+        // After a switch, the update that rolls back notifies the application instead.
         if (accepted != null && talk.former == null) acts.add(new Act.Abandon<>(accepted));
         forget(talk, directive.rollout(), acts);
         talk.former = null;
         String trouble = failed.isEmpty() ? vetoed : failed;
-        // A program that vetoes an unrelated state has nothing of this rollout: before the switch there is no trouble.
+        // An abort always succeeds: before the switch, a rejection concerns a state unrelated to this rollout.
         if (directive.kind() == Directive.Kind.REVERT && waitsForRestart(directive))
             acts.addAll(say(directive, Answer.Kind.RESTART_NEEDED, ""));
         else if (directive.kind() == Directive.Kind.ABORT || trouble.isEmpty())

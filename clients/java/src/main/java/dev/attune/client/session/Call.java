@@ -25,7 +25,7 @@ public abstract class Call<T> extends CompletableFuture<T> {
     int attempts;
 
     /**
-     * @param mutation whether an attempt without an answer leaves the outcome open
+     * @param mutation whether an attempt without a response leaves the outcome unknown
      * @param timeoutNanos how long the caller waits
      */
     protected Call(boolean mutation, long timeoutNanos) {
@@ -34,13 +34,13 @@ public abstract class Call<T> extends CompletableFuture<T> {
         this.timeoutNanos = timeoutNanos;
     }
 
-    /** The question under this id. */
+    /** Returns the request frame with this call id. */
     protected abstract ClientFrame frame(long callId);
 
     /** Completes the future; called once. */
     protected abstract void answered(ServerFrame.Result result);
 
-    /** Completes the future; called once. Only for calls that are answered with a release. */
+    /** Completes the future; called once. Only for calls whose response is a release. */
     protected void released(ServerFrame.Released release) {
         failed(ErrorCode.INTERNAL, "answered with a release");
     }
@@ -52,7 +52,7 @@ public abstract class Call<T> extends CompletableFuture<T> {
      */
     protected abstract void failed(ErrorCode code, String message);
 
-    /** Whether an earlier attempt may have been carried out. */
+    /** Returns whether an earlier attempt may have been applied. */
     protected final boolean wasRepeated() {
         return maybeDone;
     }

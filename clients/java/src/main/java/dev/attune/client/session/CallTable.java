@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/** The calls that are not answered yet. A call's slot is the low bits of its id, so an answer finds it without a map. Safe to share between threads. */
+/** The pending calls. A call's slot is the low bits of its id, so a response finds it without a map. Thread-safe. */
 final class CallTable {
     private static final int SLOT_TRIES = 64;
 
     private final AtomicReferenceArray<@Nullable Call<?>> slots;
-    // How many slots are taken, so that nobody looks through all of them.
+    // The number of occupied slots, which lets a scan stop early.
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong ids = new AtomicLong();
 
@@ -22,9 +22,9 @@ final class CallTable {
         slots = new AtomicReferenceArray<>(size);
     }
 
-    /** Gives the call its id and deadline; false when there is no room. */
+    /** Adds a call and assigns its id and deadline. Returns false if the table is full. */
     boolean add(Call<?> call, long now) {
-        // Old calls may sit closely together while most slots are free.
+        // Old calls may occupy a long run of slots while most others are free.
         for (int i = 0; i < SLOT_TRIES + slots.length(); i++) {
             long id = ids.incrementAndGet();
             if (slots.get(slot(id)) != null) continue;
@@ -41,7 +41,7 @@ final class CallTable {
         return call != null && call.id == id ? call : null;
     }
 
-    /** True for the one who is to complete it. */
+    /** Removes a call. Returns true to exactly one caller, which must complete the call. */
     boolean take(Call<?> call) {
         if (!slots.compareAndSet(slot(call.id), call, null)) return false;
         count.decrementAndGet();
@@ -52,12 +52,12 @@ final class CallTable {
         return count.get() == 0;
     }
 
-    /** All that were there before and still are, the oldest first. */
+    /** Returns all calls that were added before this method began and are still pending, oldest first. */
     List<Call<?>> all() {
         return newest(slots.length());
     }
 
-    /** The same in few looks, for who asks again soon: one that is added meanwhile may stand for an old one. */
+    /** A cheaper {@link #all} for callers that poll: it may miss an old call if another is added concurrently. */
     List<Call<?>> most() {
         return newest(count.get());
     }

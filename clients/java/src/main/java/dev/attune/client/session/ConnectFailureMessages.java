@@ -8,11 +8,11 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in plain words why a member could not be connected to. Never holds a credential. */
+/** Describes why a connection to a node failed. The messages never contain a credential. */
 final class ConnectFailureMessages {
     private ConnectFailureMessages() {}
 
-    /** What a member said of the credential; null when the failure is another. */
+    /** Returns the authentication or permission error from the node, or null for any other failure. */
     static @Nullable AttuneException of(Throwable failure, String member) {
         for (Throwable each = failure; each != null; each = each.getCause())
             if (each instanceof NotUpgradedException answer) {

@@ -9,11 +9,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a member that answers. After a failure it rests before it asks the next one; while the one that was asked stays
- * silent it asks the next one too, so that a frozen member holds nobody up. Who answers first is the session's choice.
+ * Finds a responsive node. After a failure, it backs off before it dials the next node. While a dialed node does not
+ * respond, it dials the next one in parallel, so that a frozen node causes no long delay. The session uses the first
+ * node that responds.
  */
 final class Dialer {
-    /** Long enough for a healthy member, also when the program has only just begun. */
+    /** Long enough for a healthy node to respond, even while the application is starting. */
     static final long SILENT_MILLIS = 150;
 
     /**
@@ -87,9 +88,9 @@ final class Dialer {
     }
 
     /**
-     * Asks a member when it is time.
+     * Dials a node if an attempt is due.
      *
-     * @param except a member that is connected and silent; null for none
+     * @param except a node that is connected but unresponsive; null for none
      */
     synchronized void dial(long now, @Nullable URI except) {
         if (opening.removeIf(Link::isClosed) && opening.isEmpty()) rest(now);
@@ -159,7 +160,7 @@ final class Dialer {
         spreadUntilNanos = nanoClock.getAsLong();
     }
 
-    /** How long until a member is to be asked; without end while one is. */
+    /** Returns the time until the next attempt, or {@code Long.MAX_VALUE} while an attempt is in progress. */
     synchronized long restNanos(long now) {
         return opening.isEmpty() ? Math.max(restUntilNanos - now, spreadUntilNanos - now) : Long.MAX_VALUE;
     }
@@ -168,7 +169,7 @@ final class Dialer {
         restUntilNanos = now + options.reconnect().delayMillis(failures++, random) * NANOS_PER_MILLI;
     }
 
-    /** A member is connected: the others are not needed. */
+    /** Records a successful connection, and cancels the other attempts. */
     synchronized void found(Link used) {
         failures = 0;
         endSpread();

@@ -22,8 +22,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one member. What gathers while a message is being sent is the next message; while answers are
- * being handed out nothing is sent, so that what they release goes out together.
+ * One connection to one node. Frames that are queued while a message is being sent are batched into the next message.
+ * Nothing is sent while responses are being dispatched, so that the requests that they trigger are batched too.
  */
 final class Link implements Connector.Receiver {
     private final URI endpoint;
@@ -50,17 +50,17 @@ final class Link implements Connector.Receiver {
 
     /** Receives the events of a link, on the link's thread. A sender's thread can report a lost connection. */
     interface Owner {
-        /** Whether the link may be used for further calls; called once, before any other frame. */
+        /** Returns whether the link may be used for calls. Called once, before any other frame. */
         boolean ready(Link link, ServerFrame.Hello hello);
 
         void frame(Link link, ServerFrame frame);
 
-        /** Whether a call waits for its answer. */
+        /** Returns whether a call is waiting for its response. */
         boolean awaitsAnswers();
 
         void lost(Link link, String reason);
 
-        /** A member does not accept the credential. */
+        /** Reports that a node has refused the token. */
         void refused(AttuneException reason);
     }
 
@@ -77,7 +77,7 @@ final class Link implements Connector.Receiver {
         return endpoint;
     }
 
-    /** The member could not be connected to. */
+    /** Records that the connection attempt failed. */
     void failed(Throwable failure) {
         String member = endpoint.getAuthority();
         AttuneException refusal = ConnectFailureMessages.of(failure, member);
@@ -130,7 +130,7 @@ final class Link implements Connector.Receiver {
         return ready && !closed.get();
     }
 
-    /** Whether a member has answered on it, also when it is closed now. */
+    /** Returns whether the link was ever ready, even if it is closed now. */
     boolean wasReady() {
         return ready;
     }
@@ -140,7 +140,7 @@ final class Link implements Connector.Receiver {
         asWritten = true;
     }
 
-    /** Whether the member takes subscriptions as written. */
+    /** Returns whether the node can send files with unresolved placeholders. */
     boolean isAsWritten() {
         return asWritten;
     }
@@ -187,7 +187,7 @@ final class Link implements Connector.Receiver {
         return send(ClientFrameCodec.encode(frame));
     }
 
-    /** Queues a frame; false when the link is closed, in which case it may still not have been sent. */
+    /** Queues a frame. Returns false if the link is closed, in which case the frame may not have been sent. */
     boolean send(byte[] frame) {
         if (closed.get()) return false;
         queuedBytes.addAndGet(frame.length);
@@ -220,7 +220,7 @@ final class Link implements Connector.Receiver {
         }
     }
 
-    /** Takes from the queue what fits one message, at least one frame; only by whoever set {@link #sending}. */
+    /** Dequeues the frames that fit into one message, at least one. The caller must have set {@link #sending}. */
     private ByteBuffer gather() {
         byte[] frame = queue.poll();
         Encoder message = new Encoder(frame == null ? 16 : frame.length + 512);
@@ -236,13 +236,13 @@ final class Link implements Connector.Receiver {
         return ByteBuffer.wrap(message.toArray());
     }
 
-    /** What a program chains to a call runs where the answer is handed out; its listeners have a thread of their own. */
+    /** Stages that the application chains to a call run on the reading thread. Listeners run on another thread. */
     @Override
     public boolean mayBlock() {
         return owner.awaitsAnswers();
     }
 
-    /** A large message on a slow line takes longer than the silence limit, so every byte counts as a heartbeat. */
+    /** A large message on a slow network can outlast the heartbeat timeout, so every byte counts as a heartbeat. */
     @Override
     public void bytesArrived() {
         heardNanos = nanoClock.getAsLong();

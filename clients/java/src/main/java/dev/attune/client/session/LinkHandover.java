@@ -20,13 +20,13 @@ final class LinkHandover {
 
     private volatile NodeSelector.@Nullable Target wanted;
     private volatile @Nullable Link next;
-    // Below: guarded by this.
+    // The following fields are guarded by this.
     private final List<Call<?>> held = new ArrayList<>();
     private NodeSelector.@Nullable Target dialed;
     private @Nullable Link retired;
     private long sinceNanos;
 
-    /** A member has named the leader. Only addresses that the program gave are ever connected to. */
+    /** Handles a node's hint at the leader. The hint is ignored unless it names a configured address. */
     void hinted(String address, List<URI> endpoints) {
         endpoints.stream()
                 .filter(each -> address.equalsIgnoreCase(each.getAuthority()))
@@ -38,7 +38,7 @@ final class LinkHandover {
         wanted = target;
     }
 
-    /** Where to connect to now; null for nowhere. */
+    /** Returns the address to dial now, or null for none. */
     synchronized @Nullable URI due(long now) {
         NodeSelector.Target target = wanted;
         wanted = null;
@@ -71,12 +71,12 @@ final class LinkHandover {
         return true;
     }
 
-    /** The link that waits to take over; null when none does. */
+    /** Returns the link that is waiting to take over, or null for none. */
     @Nullable Link next() {
         return next;
     }
 
-    /** Whether the call waits here, and so must not be sent. */
+    /** Queues the call if a handover is in progress. Returns true if it did, and the caller must not send the call. */
     boolean holds(Call<?> call) {
         if (next == null) return false;
         synchronized (this) {
@@ -88,7 +88,7 @@ final class LinkHandover {
         return now - sinceNanos > HOLD_NANOS_MAX;
     }
 
-    /** Sends what has waited, in its order and before anything later. */
+    /** Ends the handover, and sends the queued calls in order, before any later call. */
     synchronized void end(Consumer<Call<?>> send) {
         held.forEach(send);
         held.clear();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class ListenerQueue implements Executor, AutoCloseable {
     private final Executor threads;
     private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    // All below: guarded by this.
+    // The following fields are guarded by this.
     private final Queue<Runnable> calls = new ArrayDeque<>();
     private boolean running;
     private boolean closed;
@@ -38,7 +38,7 @@ public final class ListenerQueue implements Executor, AutoCloseable {
         try {
             threads.execute(this::callAll);
         } catch (RuntimeException | Error e) {
-            // No thread was to be had; the next call asks again.
+            // No thread could be started. The next call tries again.
             synchronized (this) {
                 running = false;
             }
@@ -55,7 +55,7 @@ public final class ListenerQueue implements Executor, AutoCloseable {
             } catch (Throwable e) {
                 thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
             }
-            // A listener may have set it, and it is not meant for the next.
+            // Clear the interrupt flag, so that one listener's interrupt does not affect the next.
             Thread.interrupted();
         }
         thread.setContextClassLoader(null);

@@ -42,7 +42,7 @@ public final class RequestIds {
     private void grow() {
         long[] old = answered;
         answered = new long[old.length * 2];
-        // Bits move to the word their sequence has in the larger ring; words of the old ring may hold two stretches.
+        // Move each bit to its word in the larger ring. One word of the old ring may cover two ranges of sequences.
         for (long sequence = low; sequence < next; sequence++) {
             long bit = old[(int) (sequence >>> 6) & (old.length - 1)] & (1L << sequence);
             answered[word(sequence)] |= bit;

@@ -49,12 +49,12 @@ public final class Session implements AutoCloseable {
     /** The link in use; written under this session's lock. */
     private volatile @Nullable Link link;
 
-    // A link from which a sign of life was asked in a hurry, and when.
+    // The link that hurry() last pinged, and the time of that ping.
     private volatile @Nullable Link doubted;
     private volatile long doubtedNanos;
 
     private volatile String trouble = "not connected yet";
-    // By links before the present one.
+    // The last contact over an earlier link.
     private volatile long lastHeardNanos;
     private volatile @Nullable AttuneException refusal;
     private volatile boolean closed;
@@ -280,7 +280,7 @@ public final class Session implements AutoCloseable {
     private void repeatIfDue(Link current, Call<?> call, long now) {
         Link last = call.sentOn;
         if (last != null && !last.isClosed()) return;
-        // Without an answer the lost attempt may have been carried out; the request id makes a repeat harmless (G4).
+        // The lost attempt may have been applied. The request id makes the retry idempotent (guarantee G4).
         if (last != null && call.mutation) call.maybeDone = true;
         if (!call.waitsForRetry || now - call.retryAtNanos >= 0) sendOn(current, call);
     }
@@ -503,7 +503,7 @@ public final class Session implements AutoCloseable {
             call.waitsForRetry = true;
             call.sentOn = null;
             trouble = code + " from " + current.endpoint().getAuthority() + ": " + failure.message();
-            // A member that can reach no majority may be the only one that cannot.
+            // This node may be the only one that cannot reach a quorum, so try another.
             boolean stuck = now - current.lastSuccessNanos > NANOS_PER_MILLI * 1_000;
             if (code == ErrorCode.UNAVAILABLE && stuck && options.endpoints().size() > 1) current.close(trouble);
         }

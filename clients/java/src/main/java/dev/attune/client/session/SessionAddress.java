@@ -12,7 +12,7 @@ public final class SessionAddress {
     private static final int DEFAULT_PORT = 7420;
     private static final int DEFAULT_TLS_PORT = 443;
 
-    /** The server's own paths. What stands before them is the path prefix of a reverse proxy. */
+    /** The server's own paths. Anything before them is the path prefix of a reverse proxy. */
     private static final Pattern SERVER_PATH = Pattern.compile("(/api/v1(/.*)?|/api|/console(/.*)?)?/*$");
 
     private SessionAddress() {}

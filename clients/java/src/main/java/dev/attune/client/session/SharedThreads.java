@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs tasks on as few threads as keep them moving: waking a thread costs more than most listeners do. While tasks wait behind
- * one that runs, another thread stands by, and takes over when none was begun for a millisecond. Safe for all threads.
+ * Runs tasks on as few threads as possible, because waking a thread costs more than most listeners do. While tasks are
+ * queued behind a running task, a standby thread takes over if no task has started for a millisecond. Thread-safe.
  */
 final class SharedThreads implements Executor {
-    /** Its threads end by themselves when they have nothing to do. */
+    /** The instance that all clients in this process share. Its idle threads exit automatically. */
     static final SharedThreads OF_PROCESS = new SharedThreads(Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(null, work, "attune-listeners", 0, false);
         thread.setDaemon(true);
@@ -30,7 +30,7 @@ final class SharedThreads implements Executor {
     private final AtomicInteger working = new AtomicInteger();
     private final AtomicLong begun = new AtomicLong();
 
-    /** @param threads gives each task a thread at once */
+    /** @param threads must start each task immediately */
     SharedThreads(Executor threads) {
         this.threads = threads;
     }
@@ -51,7 +51,7 @@ final class SharedThreads implements Executor {
         try {
             threads.execute(this::work);
         } catch (RuntimeException | Error e) {
-            // The system has no thread to spare; the next task asks again.
+            // No thread could be started. The next task tries again.
             called.set(false);
             throw e;
         }

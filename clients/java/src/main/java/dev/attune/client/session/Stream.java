@@ -19,7 +19,7 @@ public abstract class Stream {
     /** Held while a frame is delivered, so that a handover resumes the stream after that frame. Taken before the stream's own lock. */
     final Object delivery = new Object();
 
-    /** Id on {@link #openOn}; another one on each link. */
+    /** The stream's id on {@link #openOn}. It gets a new id on each link. */
     volatile long id;
 
     volatile @Nullable Link openOn;
@@ -40,10 +40,10 @@ public abstract class Stream {
         openOn = null;
     }
 
-    /** How to open it now, continuing after what was received. */
+    /** Returns the frame that opens the stream, resuming after what was already received. */
     protected abstract ClientFrame open(long streamId);
 
-    /** Whether the member that it is being opened on takes subscriptions as written. */
+    /** Returns whether the node that the stream is open on can send files with unresolved placeholders. */
     protected final boolean isAsWritten() {
         Link on = openOn;
         return on != null && on.isAsWritten();
@@ -72,7 +72,7 @@ public abstract class Stream {
         return false;
     }
 
-    /** A frame for this stream arrived. */
+    /** Handles a frame of this stream. */
     protected abstract void received(ServerFrame frame);
 
     /** Returns whether an operator can remove the cause of this error, so that the session keeps reopening the stream. */

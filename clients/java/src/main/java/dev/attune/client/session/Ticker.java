@@ -36,12 +36,12 @@ public final class Ticker implements AutoCloseable {
             try {
                 session.tick();
             } catch (Throwable e) {
-                // Without this thread the client would be cut off for good.
+                // Keep running: without this thread, the client would never reconnect.
                 LOG.log(System.Logger.Level.ERROR, "a step of the connection failed; it goes on with the next", e);
             }
-            // A program's callback may have set it, and then no pause would last.
+            // Clear the interrupt flag. A callback may have set it, and parking would then return immediately.
             Thread.interrupted();
-            // Said before the look, so that work which the look misses wakes it.
+            // Set before the idle check, so that work which the check misses wakes this thread.
             resting = true;
             if (session.isIdle()) LockSupport.parkNanos(this, IDLE_NANOS);
             boolean idle = session.isIdle();

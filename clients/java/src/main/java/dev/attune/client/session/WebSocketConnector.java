@@ -23,7 +23,7 @@ public final class WebSocketConnector implements Connector {
     private final Dial dial;
     private final Supplier<@Nullable String> token;
     private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    // Its threads end by themselves when they have nothing to do.
+    // Idle threads exit automatically.
     private final Executor workers = Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(null, work, "attune-answers", 0, false);
         thread.setDaemon(true);
@@ -62,7 +62,7 @@ public final class WebSocketConnector implements Connector {
             String authorization = authorization();
             workers.execute(() -> open(endpoint, authorization, receiver, connected));
         } catch (RuntimeException | Error e) {
-            // The next attempt asks again: a file that is being replaced is there a moment later.
+            // The next attempt calls the supplier again. A token file may be missing briefly while it is replaced.
             connected.completeExceptionally(e);
         }
         return connected;

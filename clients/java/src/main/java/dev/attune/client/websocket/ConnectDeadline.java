@@ -8,7 +8,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
-/** Lets one thread wait for a channel that is being connected, until a time that holds for all steps together. */
+/** Lets one thread wait on a connecting channel, with a single deadline for all steps. */
 final class ConnectDeadline implements Closeable {
     private final SocketChannel channel;
     private final long untilNanos;
@@ -19,7 +19,7 @@ final class ConnectDeadline implements Closeable {
         this.untilNanos = untilNanos;
     }
 
-    /** @param operation one of {@link SelectionKey}'s */
+    /** Blocks until the channel is ready for {@code operation}, a {@link SelectionKey} constant. */
     void await(int operation) throws IOException {
         channel.register(selector, operation);
         long left;

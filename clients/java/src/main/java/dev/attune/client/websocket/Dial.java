@@ -144,7 +144,7 @@ public record Dial(
         return chosen;
     }
 
-    /** By which a server shows that it has read the request; no secret rests on it. */
+    /** Returns the expected {@code Sec-WebSocket-Accept} value. This use of SHA-1 protects no secret. */
     static String accept(String key) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest((key + ACCEPT_SUFFIX).getBytes(ISO_8859_1));

@@ -4,7 +4,10 @@ import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Cuts the bytes from a server into messages. Memory is taken as they arrive, not as they are announced. One thread at a time. */
+/**
+ * Decodes the bytes from a server into messages. It allocates memory as bytes arrive, and not for the length that a
+ * frame declares. Not thread-safe.
+ */
 final class FrameReader {
     private static final int BYTES_AT_FIRST = 4 * 1024;
     private static final int BYTES_KEPT_MAX = 512 * 1024;
@@ -12,9 +15,9 @@ final class FrameReader {
     private static final int CLOSED_WITHOUT_STATUS = 1005;
 
     private final int messageBytesMax;
-    // Up to its position: what has arrived, and is not yet handed on.
+    // Holds, up to its position, the bytes that were received but not yet delivered.
     private ByteBuffer arrived = ByteBuffer.allocate(BYTES_AT_FIRST);
-    // The frames so far of a message that has several.
+    // The fragments received so far of a fragmented message.
     private ByteBuffer pieces = ByteBuffer.allocate(0);
     private boolean inPieces;
 
@@ -24,7 +27,7 @@ final class FrameReader {
 
         void ping(ByteBuffer content);
 
-        /** The server says that it closes. */
+        /** Handles the server's Close frame. */
         void closing(String reason);
     }
 
@@ -32,7 +35,7 @@ final class FrameReader {
         this.messageBytesMax = messageBytesMax;
     }
 
-    /** Where further bytes are to be put; never full. */
+    /** Returns the buffer to read into, which always has free space. */
     ByteBuffer room() {
         if (!arrived.hasRemaining()) arrived = grown(arrived, 1);
         return arrived;
@@ -44,7 +47,7 @@ final class FrameReader {
                 .put(buffer.flip());
     }
 
-    /** Hands on all that has arrived whole. */
+    /** Delivers all complete frames. */
     void handOn(Sink sink) throws ProtocolException {
         int done = 0;
         for (int next = frame(done, sink); next > done; next = frame(done, sink)) done = next;
@@ -55,7 +58,7 @@ final class FrameReader {
         else arrived.compact();
     }
 
-    /** Takes the frame that begins here and returns where it ends; returns {@code start} while a part of it is missing. */
+    /** Handles the frame at {@code start} and returns its end offset, or {@code start} if it is incomplete. */
     private int frame(int start, Sink sink) throws ProtocolException {
         int present = arrived.position() - start;
         if (present < 2) return start;

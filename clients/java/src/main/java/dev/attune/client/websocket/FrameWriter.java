@@ -7,7 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Writes frames on the thread that has them; what the system does not take at once waits for {@link #flush}. Safe for all threads. */
+/**
+ * Writes frames on the calling thread. Bytes that the socket does not accept immediately wait for {@link #flush}.
+ * Thread-safe.
+ */
 final class FrameWriter {
     private static final CompletableFuture<?> SENT = CompletableFuture.completedFuture(null);
     private static final short NORMAL_CLOSURE = 1000;
@@ -15,7 +18,7 @@ final class FrameWriter {
     private final Wire wire;
     private final RandomGenerator masks;
     private final Room room;
-    // All below: guarded by this.
+    // The following fields are guarded by this.
     private ByteBuffer begun = ByteBuffer.allocate(0);
     private @Nullable ByteBuffer message;
     private @Nullable ByteBuffer pong;
@@ -23,7 +26,7 @@ final class FrameWriter {
     private boolean full;
     private boolean closed;
 
-    /** Calls {@link #flush} whenever the system takes bytes, while that is wanted. */
+    /** Turns write interest on or off. While it is on, {@link #flush} is called whenever the socket is writable. */
     @FunctionalInterface
     interface Room {
         void wanted(boolean wanted);
@@ -35,7 +38,7 @@ final class FrameWriter {
         this.room = room;
     }
 
-    /** Not called again before the future has completed. */
+    /** Sends a message. Must not be called again until the future has completed. */
     synchronized CompletableFuture<?> send(ByteBuffer content) throws IOException {
         if (closed) throw new ClosedChannelException();
         message = Frames.masked(Frames.BINARY, content, masks.nextInt());
@@ -44,7 +47,7 @@ final class FrameWriter {
         return waiting;
     }
 
-    /** Of pings whose answers find no room only the last is answered. */
+    /** Sends a Pong. While the socket's buffer is full, only the latest Ping gets one. */
     synchronized void answerPing(ByteBuffer content) throws IOException {
         pong = Frames.masked(Frames.PONG, content, masks.nextInt());
         if (!full) write();
@@ -60,7 +63,7 @@ final class FrameWriter {
         if (sent != null) sent.complete(null);
     }
 
-    /** Returns whether nothing is left. */
+    /** Writes the pending frames, and returns whether all were written. */
     private boolean write() throws IOException {
         boolean all = (!begun.hasRemaining() && !wire.holdsOutput()) || wire.write(begun);
         if (all && pong != null) {
@@ -73,7 +76,7 @@ final class FrameWriter {
             message = null;
             all = wire.write(begun);
         }
-        // A large message is not kept until the next.
+        // Release the buffer, which may be large.
         if (all) begun = ByteBuffer.allocate(0);
         if (full == all) room.wanted(!all);
         full = !all;

@@ -2,7 +2,7 @@ package dev.attune.client.websocket;
 
 import java.nio.ByteBuffer;
 
-/** The layout of frames, and how a client writes one. */
+/** The WebSocket frame format, and the encoding of client frames. */
 final class Frames {
     static final int CONTINUATION = 0;
     static final int TEXT = 1;
@@ -11,10 +11,10 @@ final class Frames {
     static final int PING = 9;
     static final int PONG = 10;
 
-    /** In the first byte, above the kind: no further frame belongs to this message. */
+    /** The FIN bit of the first byte, which marks the last frame of a message. */
     static final int LAST = 0x80;
 
-    /** In the second byte, above the size. */
+    /** The MASK bit of the second byte. */
     static final int MASKED = 0x80;
 
     static final int SIZE_IN_TWO_BYTES = 126;
@@ -24,7 +24,7 @@ final class Frames {
 
     private Frames() {}
 
-    /** A whole message as one frame, ready to be read. */
+    /** Encodes a whole message as one masked frame. The buffer is flipped for reading. */
     static ByteBuffer masked(int kind, ByteBuffer content, int mask) {
         int size = content.remaining();
         ByteBuffer frame = ByteBuffer.allocate(HEAD_BYTES_MAX + size).put((byte) (LAST | kind));

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** Bytes as they are, over a channel that does not block. */
+/** An unencrypted connection over a non-blocking channel. */
 record PlainWire(SocketChannel channel) implements Wire {
-    /** The JDK copies all that a call names, and keeps a buffer of that size for as long as the thread lives. */
+    /** Limits each call, because the JDK copies all its bytes to a direct buffer, which it caches per thread. */
     private static final int AT_ONCE = 64 * 1024;
 
     @Override

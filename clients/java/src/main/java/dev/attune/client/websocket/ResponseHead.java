@@ -8,16 +8,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The head of an HTTP answer.
+ * The status and headers of an HTTP response.
  *
- * @param headers by their names in lower case; the values of one that is repeated, between commas
+ * @param headers the values by lower-case name. The values of a repeated header are joined with commas
  */
 record ResponseHead(int status, Map<String, String> headers) {
     static final int BYTES_MAX = 64 * 1024;
 
     private static final Pattern FIRST_LINE = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})( .*)?", Pattern.DOTALL);
 
-    /** Whether this much of an answer ends with the empty line. Refuses early what will be no answer. */
+    /** Returns whether the text ends with the empty line after the headers. Fails early if it is not HTTP. */
     static boolean isWhole(CharSequence text) throws ProtocolException {
         int size = text.length();
         if (size <= 5 && !"HTTP/".startsWith(text.toString())) throw notHttp();
@@ -47,7 +47,7 @@ record ResponseHead(int status, Map<String, String> headers) {
         return new ProtocolException("does not answer in HTTP/1.1 (expected: an Attune centre; does it need https?)");
     }
 
-    /** Empty when there is none. */
+    /** Returns the value of a header, or an empty string if it is missing. */
     String header(String name) {
         return headers.getOrDefault(name, "");
     }

@@ -6,25 +6,28 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** One thread that waits for many sockets. It begins with the first and ends with the last. Safe for all threads. */
+/** A selector thread shared by many sockets. It starts with the first one and exits after the last. Thread-safe. */
 final class SocketThread {
     static final SocketThread OF_PROCESS = new SocketThread();
 
-    // A socket that this thread closes itself may leave without waking it.
+    // Poll, because a socket that this thread closes itself may be deregistered without waking it.
     private static final long LOOK_MILLIS = 1_000;
 
     // Guarded by this.
     private @Nullable Selector running;
 
-    /** Called on that thread. Must not block or throw. */
+    /** The handler of a socket. Called on the selector thread, and must not block or throw. */
     interface Served {
         void ready(SelectionKey key);
 
-        /** The thread cannot go on. */
+        /** Reports that the selector thread has failed. */
         void fail(Throwable failure);
     }
 
-    /** The key waits for nothing as yet. Who changes it, or closes the channel, wakes its selector. */
+    /**
+     * Registers a channel with an empty interest set. A caller that changes the key or closes the channel must wake the
+     * selector.
+     */
     synchronized SelectionKey add(SocketChannel channel, Served served) throws IOException {
         Selector selector = running;
         if (selector == null) running = selector = start();
@@ -53,7 +56,7 @@ final class SocketThread {
         try (selector) {
             serveUntilEmpty(selector);
         } catch (IOException e) {
-            // Of closing a selector that serves nobody.
+            // Closing the selector failed, but no socket uses it any more.
         }
     }
 
@@ -61,7 +64,7 @@ final class SocketThread {
         try {
             do {
                 selector.select(key -> ((Served) key.attachment()).ready(key), LOOK_MILLIS);
-                // Nobody may stop a thread that all share, and no wait would last.
+                // Clear the interrupt flag: nobody may stop a shared thread, and select would return immediately.
                 Thread.interrupted();
             } while (!endsWith(selector));
         } catch (IOException | RuntimeException | Error e) {

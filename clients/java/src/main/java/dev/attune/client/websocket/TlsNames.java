@@ -4,17 +4,20 @@ import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SNIServerName;
 
-/** What becomes of a server's name under TLS: the same as in the JDK's HTTP client, with which programs reach the API. */
+/** The TLS rules for host names. They match those of the JDK's HTTP client, which applications use for the API. */
 final class TlsNames {
     private TlsNames() {}
 
-    /** By which the server may choose its certificate: any name, also one without a dot, but no address and no name with an underscore. */
+    /**
+     * Returns the SNI names for a host. A name without a dot is sent, but not an IP address or a name with an
+     * underscore.
+     */
     static List<SNIServerName> of(String host) {
         if (host.contains(":") || host.contains("_") || host.matches("[0-9.]+")) return List.of();
         return List.of(new SNIHostName(host.endsWith(".") ? host.substring(0, host.length() - 1) : host));
     }
 
-    /** Whether the certificate must name the host. */
+    /** Returns whether host name verification is enabled. */
     static boolean areChecked() {
         String off = System.getProperty("jdk.internal.httpclient.disableHostnameVerification");
         return off == null || !(off.isEmpty() || Boolean.parseBoolean(off));

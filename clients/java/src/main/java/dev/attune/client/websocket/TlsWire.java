@@ -12,11 +12,11 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
-/** Bytes under TLS, by the JDK's engine. Reads and writes take turns, since a read may call for a write. */
+/** A TLS connection that uses the JDK's engine. Reads and writes share a lock, since a read may require a write. */
 final class TlsWire implements Wire {
     private final Wire below;
     private final SSLEngine engine;
-    // Each is ready to be read from, between calls.
+    // Between calls, each buffer is flipped for reading.
     private ByteBuffer arrived = ByteBuffer.allocate(0);
     private ByteBuffer opened = ByteBuffer.allocate(0);
     private ByteBuffer sealed = ByteBuffer.allocate(0);
@@ -27,7 +27,10 @@ final class TlsWire implements Wire {
         this.engine = engine;
     }
 
-    /** Returns when the server has shown a certificate that {@code trust} accepts, and that names {@code host}. */
+    /**
+     * Performs the TLS handshake, blocking. The server's certificate must be accepted by {@code trust} and match
+     * {@code host}.
+     */
     static TlsWire over(Wire below, SSLContext trust, String host, int port, ConnectDeadline deadline)
             throws IOException {
         SSLEngine engine = trust.createSSLEngine(host, port);
@@ -73,7 +76,7 @@ final class TlsWire implements Wire {
         while (!opened.hasRemaining()) {
             int taken = open();
             if (taken <= 0) return taken;
-            // The server may have asked for new keys.
+            // The server may have requested a key update.
             if (engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) write(ByteBuffer.allocate(0));
         }
         int count = Math.min(opened.remaining(), into.remaining());
@@ -83,7 +86,9 @@ final class TlsWire implements Wire {
         return count;
     }
 
-    /** Opens one record and returns its size; 0 when none has arrived whole, -1 at the end. */
+    /**
+     * Decrypts one record and returns its size: 0 if no complete record has arrived, or -1 at the end of the stream.
+     */
     private int open() throws IOException {
         while (true) {
             runTasks();
@@ -92,7 +97,7 @@ final class TlsWire implements Wire {
             opened.flip();
             if (result.getStatus() == Status.CLOSED) return -1;
             if (result.bytesConsumed() > 0) return result.bytesConsumed();
-            // A record may be larger than the engine had said; by then it has corrected that.
+            // A record may exceed the buffer size that the engine reported. It now reports the larger size.
             if (result.getStatus() == Status.BUFFER_OVERFLOW) continue;
             if (result.getStatus() == Status.OK) throw new SSLException("the server's handshake cannot be answered");
             arrived = withRoom(arrived, engine.getSession().getPacketBufferSize() - arrived.remaining());
@@ -135,7 +140,7 @@ final class TlsWire implements Wire {
         for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) task.run();
     }
 
-    /** What is left of the buffer, ready to be written to, with at least so much room. */
+    /** Returns a buffer with the unread bytes, ready for writing, with at least {@code room} bytes of free space. */
     private static ByteBuffer withRoom(ByteBuffer buffer, int room) {
         if (buffer.capacity() - buffer.remaining() >= room) return buffer.compact();
         return ByteBuffer.allocate(buffer.remaining() + room).put(buffer);

@@ -35,7 +35,7 @@ public final class WebSocket {
     private final Events events = new Events();
     private final SelectionKey shared;
     private final AtomicBoolean closed = new AtomicBoolean();
-    // Where a worker waits.
+    // The selector of the worker that currently reads the socket, if any.
     private volatile @Nullable Selector own;
 
     /**
@@ -107,7 +107,7 @@ public final class WebSocket {
         }
     }
 
-    /** The system closes a socket only when every selector has let go of it. */
+    /** Releases the socket. The JDK closes it only after every selector has deregistered it. */
     private void release() {
         writer.sendClose();
         closeQuietly(channel);
@@ -120,7 +120,7 @@ public final class WebSocket {
         try {
             if (resource != null) resource.close();
         } catch (IOException e) {
-            // It is of no more use either way.
+            // The resource is no longer needed either way.
         }
     }
 
@@ -130,7 +130,7 @@ public final class WebSocket {
         if (wanted) shared.selector().wakeup();
     }
 
-    /** Hands on what has arrived and what follows closely, then gives the socket back. */
+    /** Delivers the received messages and those that follow shortly, then returns the socket to the shared thread. */
     private void work() {
         try {
             handOnAll();
@@ -158,7 +158,7 @@ public final class WebSocket {
             read();
             frames.handOn(events);
         }
-        // The listener may have set it, and then no wait would last.
+        // Clear the interrupt flag. The listener may have set it, and select would then return immediately.
         Thread.interrupted();
     }
 
@@ -186,7 +186,7 @@ public final class WebSocket {
         public void ready(SelectionKey key) {
             try {
                 if (key.isWritable()) writer.flush();
-                // An error of the socket counts as every readiness that is waited for, and as no other.
+                // A socket error marks the key as ready for all operations in its interest set, and for no others.
                 if (key.isReadable()) readShared();
             } catch (IOException | RuntimeException | Error e) {
                 fail(e);

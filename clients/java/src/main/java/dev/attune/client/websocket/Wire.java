@@ -3,24 +3,27 @@ package dev.attune.client.websocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The bytes of one connection. Nothing waits. One thread may read while another writes. */
+/** The non-blocking byte stream of one connection. One thread may read while another writes. */
 interface Wire {
-    /** Takes of what has arrived, and returns how many bytes; -1 at the end. */
+    /** Reads available bytes and returns their number, or -1 at the end of the stream. */
     int read(ByteBuffer into) throws IOException;
 
-    /** Gives the system what it takes, and returns whether that was all. If not, it is called again when there is room. */
+    /**
+     * Writes as much as the socket accepts, and returns whether that was everything. If not, call it again when the
+     * socket is writable.
+     */
     boolean write(ByteBuffer from) throws IOException;
 
-    /** Whether a read may bring more although nothing further arrives. */
+    /** Returns whether input is buffered, so that a read may return bytes even if no more arrive. */
     default boolean holdsInput() {
         return false;
     }
 
-    /** Whether bytes of its own wait for room, which a write of nothing sends. */
+    /** Returns whether output is buffered. Writing an empty buffer flushes it. */
     default boolean holdsOutput() {
         return false;
     }
 
-    /** Sends what tells the peer that the connection ends, if the socket takes it at once. */
+    /** Notifies the peer that the connection is closing, if the socket accepts the bytes immediately. */
     default void closeOutput() throws IOException {}
 }

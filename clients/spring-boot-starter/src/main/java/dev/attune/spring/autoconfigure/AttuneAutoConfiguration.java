@@ -42,7 +42,7 @@ public final class AttuneAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @Conditional(OnAttuneImport.class)
     static class Imported {
-        // Closed by the switch, which must go first.
+        // ReleaseSwitch closes the connection, because it must stop first.
         @Bean(destroyMethod = "")
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static AttuneConnection attuneConnection(ConfigurableEnvironment environment) {

@@ -27,7 +27,7 @@ public final class AttuneLogSignalsAutoConfiguration {
     @Lazy(false)
     LogSignals attuneLogSignals(AttuneConnection connection, Environment environment) {
         Level least = Level.toLevel(environment.getProperty("attune.signals.log-level", "INFO"), Level.INFO);
-        // Logback may be there and another library do the logging.
+        // Logback may be on the class path while SLF4J is bound to another library.
         return LoggerFactory.getILoggerFactory() instanceof LoggerContext logging && least != Level.OFF
                 ? new LogSignals(connection.signals().map(each -> SignalAppender.begin(logging, each, least)))
                 : new LogSignals(Optional.empty());

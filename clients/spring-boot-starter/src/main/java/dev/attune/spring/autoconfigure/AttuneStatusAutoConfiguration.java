@@ -28,7 +28,7 @@ public final class AttuneStatusAutoConfiguration {
                 .orElse(List.of()));
     }
 
-    /** With Spring Boot's actuator. */
+    /** Registers the endpoint when Spring Boot Actuator is present. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
     static class WithEndpoint {

@@ -132,7 +132,7 @@ final class KeyStatusResolver {
     private Finding findWorst(ReleaseAttempt attempt, ConfigurationPropertyName released, boolean listened) {
         Set<ConfigurationPropertyName> names = affectedNames(attempt.diff(), released);
         List<Finding> all = new ArrayList<>();
-        // A reader of a key with a placeholder also looks up the key that the placeholder names.
+        // Reading a key with a placeholder also looks up the key that the placeholder names.
         Set<KeyReader> explainedReaders = new HashSet<>();
         Set<String> explainedBeans = new HashSet<>();
         for (ConfigurationPropertyName name : names) {

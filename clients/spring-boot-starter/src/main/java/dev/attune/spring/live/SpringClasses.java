@@ -1,6 +1,6 @@
 package dev.attune.spring.live;
 
-/** Tells Spring's own classes from those of the application. Internal. */
+/** Distinguishes Spring's own classes from those of the application. Internal. */
 public final class SpringClasses {
     private SpringClasses() {}
 

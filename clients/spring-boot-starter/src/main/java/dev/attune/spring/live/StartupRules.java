@@ -397,7 +397,7 @@ final class StartupRules {
                 || !new SimpleDateFormat(format, Locale.ROOT).toPattern().isEmpty();
     }
 
-    /** A class of its own, because Logback is optional. */
+    /** A separate class, because Logback is optional. */
     private static final class LogbackSyntax {
         static boolean isValid(String pattern) {
             try {

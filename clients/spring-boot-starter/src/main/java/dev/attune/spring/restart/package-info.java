@@ -1,4 +1,4 @@
-/** Judges a restart by the health of the application, and drains it before the stop. Internal to the starter. */
+/** Verifies a restart by the application's health, and drains it before it stops. Internal to the starter. */
 @NullMarked
 package dev.attune.spring.restart;
 

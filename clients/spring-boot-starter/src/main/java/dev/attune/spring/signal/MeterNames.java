@@ -8,27 +8,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Micrometer's Prometheus registry calls a meter, so that a name copied from a dashboard is known to the centre; and the
- * plainer one of {@link MetricNames} where that differs, which policies may ask for as well.
+ * Names a meter as Micrometer's Prometheus registry does, so that the server knows a name copied from a dashboard. Adds
+ * the simpler name from {@link MetricNames} if that differs, because policies may use it too.
  */
 final class MeterNames {
-    /** What the text format keeps for itself, and so takes off other names. */
+    /** The suffixes that the Prometheus text format reserves. They are stripped from the names of other meters. */
     private static final List<String> RESERVED = List.of("_total", "_created", "_bucket");
 
     private MeterNames() {}
 
-    /** Of a meter that only grows. */
+    /** Returns the names of a counter. */
     static Set<String> counter(Meter.Id id) {
         String name = withUnit(id);
         return both(name.endsWith("_total") ? name : name + "_total", id, true);
     }
 
-    /** Of a level or a summary. */
+    /** Returns the names of a gauge or a distribution summary. */
     static Set<String> level(Meter.Id id) {
         return both(free(withUnit(id)), id, false);
     }
 
-    /** Of whatever measures time. */
+    /** Returns the names of a meter that measures time. */
     static Set<String> time(Meter.Id id) {
         String name = id.getName().replace('.', '_');
         Set<String> names = new LinkedHashSet<>();

@@ -46,7 +46,10 @@ public final class SignalAppender extends UnsynchronizedAppenderBase<ILoggingEve
         return appender;
     }
 
-    /** Logback throws all appenders away when it reads its configuration again, as with {@code scan="true"}. */
+    /**
+     * Reattaches the appender, because Logback removes all appenders when it reloads its configuration, as with
+     * {@code scan="true"}.
+     */
     private final class Back implements LoggerContextListener {
         @Override
         public boolean isResetResistant() {

@@ -96,7 +96,7 @@ public final class SignalMeterRegistry extends SimpleMeterRegistry implements Si
         SortedMap<String, String> labels = new TreeMap<>();
         for (Tag each : id.getTags()) {
             String label = MetricNames.label(each.getKey());
-            // Only the centre says which instance a series is of, and on which side of a comparison.
+            // These labels are reserved: the server sets them to the instance and to its side of a comparison.
             boolean ours = label.equals("instance") || label.equals("cohort");
             labels.put(ours ? "exported_" + label : label, each.getValue());
         }

@@ -15,8 +15,9 @@ import org.springframework.core.env.Profiles;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Whether a document that is released to a running application counts, by {@code spring.config.activate} in it. At the
- * start Spring Boot decides that itself. Asks nothing of the centre's files, which are laid out by its answers.
+ * Evaluates {@code spring.config.activate} for a document that is released to a running application. At startup, Spring
+ * Boot does that itself. Placeholders are not resolved from the imported files, because their property sources depend
+ * on the result.
  */
 final class Activation {
     private static final String ACTIVATE = "spring.config.activate";

@@ -14,11 +14,13 @@ import org.springframework.boot.context.config.ConfigDataLoaderContext;
 import org.springframework.boot.context.config.ConfigDataResourceNotFoundException;
 import org.springframework.boot.logging.DeferredLogFactory;
 
-/** Waits for the first answer, or takes the local copy, and makes property sources that follow. */
+/**
+ * Waits for the server's first response or uses the offline cache, and creates property sources that receive updates.
+ */
 final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataResource> {
     private final Log log;
 
-    /** Made by Spring Boot. */
+    /** Instantiated by Spring Boot. */
     AttuneConfigDataLoader(DeferredLogFactory logs) {
         this.log = logs.getLog(AttuneConfigDataLoader.class);
     }
@@ -35,7 +37,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
                     : new ConfigData(
                             files.begin(), ConfigData.PropertySourceOptions.always(ConfigData.Option.PROFILE_SPECIFIC));
         } catch (AttuneImportException e) {
-            // Nobody else will: there is no application context yet.
+            // There is no application context yet that would close the connection.
             connection.close();
             throw e;
         }
@@ -65,7 +67,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
                     + " imports nothing. Check spring.application.name and attune.environment.");
         Map<String, String> others =
                 ImportSelection.onlyWithProfile(config.snapshot().files().keySet());
-        // The names alone say so, which may surprise: order-limits.yaml beside order.yaml.
+        // This is inferred from the file names, which may surprise: order-limits.yaml next to order.yaml.
         if (selection.file() == null && !others.isEmpty())
             log.info("files of " + selection.application() + " that are read only when a profile is active: " + others);
     }

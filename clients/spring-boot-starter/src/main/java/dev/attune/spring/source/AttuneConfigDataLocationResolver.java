@@ -10,17 +10,17 @@ import org.springframework.boot.context.config.Profiles;
 import org.springframework.boot.context.properties.bind.Binder;
 
 /**
- * Reads {@code spring.config.import} locations: {@code attune:} for all files of the application,
- * {@code attune:db.yaml} for one of them, {@code attune:shared/common.yaml} for a file of another application,
- * {@code attune:shared/} for all of its files. A resolver lives for one start of an application, and so makes its one
- * connection.
+ * Resolves {@code spring.config.import} locations: {@code attune:} for all files of the application,
+ * {@code attune:db.yaml} for one of them, {@code attune:shared/common.yaml} for a file of another application, and
+ * {@code attune:shared/} for all of its files. Spring Boot creates one resolver for each start of an application, so
+ * the resolver creates the application's only connection.
  */
 final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolver<AttuneConfigDataResource> {
     static final String PREFIX = "attune:";
 
     private @Nullable AttuneConnection connection;
 
-    /** Made by Spring Boot. */
+    /** Instantiated by Spring Boot. */
     AttuneConfigDataLocationResolver() {}
 
     @Override
@@ -32,8 +32,8 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
     public List<AttuneConfigDataResource> resolve(
             ConfigDataLocationResolverContext context, ConfigDataLocation location) {
         AttuneConnection open = connection(context.getBinder());
-        // An import on the command line comes before the bundled files, which may say what is missing. Spring Boot asks
-        // again when it has read them.
+        // An import on the command line is resolved before the bundled files, which may have the missing settings.
+        // Spring Boot resolves it again after it has read them.
         if (missing(open, location) != null) return List.of();
         connection = open;
         return List.of(new AttuneConfigDataResource(open, selection(open, location), location.isOptional()));
@@ -57,7 +57,10 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
         return all;
     }
 
-    /** The connection; one that has been given to nobody yet is made anew, as there may be more to read by now. */
+    /**
+     * Returns the connection. Until a resource uses it, it is recreated on each call, because more settings may have
+     * been loaded.
+     */
     private AttuneConnection connection(Binder binder) {
         AttuneConnection open = connection;
         if (open == null) {
@@ -75,7 +78,7 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
         return open;
     }
 
-    /** What keeps a location from being read; null for nothing. */
+    /** Returns the error for a missing setting that the location needs, or null if none is missing. */
     private static @Nullable AttuneImportException missing(AttuneConnection open, ConfigDataLocation location) {
         if (!open.properties().enabled()) return null;
         boolean names = location.getNonPrefixedValue(PREFIX).contains("/");

@@ -2,7 +2,7 @@ package dev.attune.spring.source;
 
 import org.springframework.boot.context.config.ConfigDataResource;
 
-/** What one import location means: a selection of files, and the connection that it is read over. */
+/** A resolved import location: a selection of files, and the connection that reads them. */
 final class AttuneConfigDataResource extends ConfigDataResource {
     private final AttuneConnection connection;
     private final ImportSelection selection;
@@ -24,7 +24,7 @@ final class AttuneConfigDataResource extends ConfigDataResource {
         return selection;
     }
 
-    /** Whether the application starts without the centre. */
+    /** Returns whether the application may start without this import. */
     boolean isOptional() {
         return optional;
     }

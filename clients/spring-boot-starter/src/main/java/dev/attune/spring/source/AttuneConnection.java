@@ -46,15 +46,15 @@ public final class AttuneConnection implements AutoCloseable {
     private final String version;
     private final boolean observer;
     private final Map<String, Subscription> subscriptions = new ConcurrentSkipListMap<>();
-    // The state that the present thread tries out, if it does. Of this connection alone, so it is not static.
+    // The snapshot that the calling thread is validating, if any. It belongs to this connection, so it is not static.
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable Trial> trial = new ThreadLocal<>();
 
     private final Map<ImportSelection, ImportedFiles> imports = new ConcurrentHashMap<>();
-    // By equality, so that a file is read once however many states it is in.
+    // Keyed by equality, so that a file is parsed once, however many snapshots contain it.
     private final Map<FileContent, List<PropertyDocument>> documents = new ConcurrentReferenceHashMap<>();
     private final List<MutablePropertySources> environments = new CopyOnWriteArrayList<>();
-    // While classes are generated ahead of time there is no centre, only the places of what it will tell.
+    // Ahead-of-time processing contacts no server, and only creates empty property sources.
     private final boolean reading = !Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING);
 
     private final Set<ImportSelection> selections = new HashSet<>();
@@ -115,7 +115,7 @@ public final class AttuneConnection implements AutoCloseable {
     public static Set<AttuneConnection> allOf(ConfigurableEnvironment environment) {
         Set<AttuneConnection> all = new LinkedHashSet<>();
         for (PropertySource<?> each : environment.getPropertySources())
-            // Who decrypts values puts a property source of his own around each, which tells the same source.
+            // Decrypting libraries wrap each property source, but the wrapper returns the same underlying source.
             if (each.getSource() instanceof AttuneConnection connection) all.add(connection);
         return all;
     }
@@ -182,7 +182,7 @@ public final class AttuneConnection implements AutoCloseable {
                     .signalInterval(signalProperties.interval());
             String token = properties.token();
             Path file = properties.tokenFile();
-            // An empty variable in front of a file is a common way of setting none.
+            // An empty token counts as unset if there is a token file, because an empty variable often means "none".
             if (file == null || (token != null && !token.isEmpty())) builder.token(token);
             else builder.tokenFile(file);
             Path ca = properties.caFile();

@@ -6,10 +6,10 @@ import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.TextResourceOrigin;
 
 /**
- * Where a value comes from.
+ * The origin of a property value.
  *
- * @param file after the lookup by cluster, data centre and {@code default}
- * @param place its line and column; null when only the keys are known
+ * @param file the file that was found by the lookup in the overlay, the data center and {@code default}
+ * @param place the line and column; null if only the keys are known
  */
 record AttuneOrigin(Coordinate file, long release, TextResourceOrigin.@Nullable Location place) implements Origin {
     @Override

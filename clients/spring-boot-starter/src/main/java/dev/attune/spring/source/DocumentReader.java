@@ -24,8 +24,8 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
 /**
- * Reads a file as Spring Boot would from the class path, by Spring Boot's own loaders. Formats that they do not know
- * are read from the keys, as the server sends them. Stateless.
+ * Parses a file with Spring Boot's own loaders, as if it were on the class path. For formats that they do not support,
+ * uses the keys that the server sends. Stateless.
  */
 final class DocumentReader {
 
@@ -39,7 +39,7 @@ final class DocumentReader {
         this.application = application;
     }
 
-    /** The documents of a file, then of what it imports, the strongest first; none when it has no keys. */
+    /** Returns the documents of a file and then of its imports, highest precedence first; none if it has no keys. */
     List<PropertyDocument> read(FileContent content) {
         if (content.layers().isEmpty()) return asResolved(content);
         List<PropertyDocument> all = new ArrayList<>();
@@ -59,7 +59,7 @@ final class DocumentReader {
         return all;
     }
 
-    /** From a node, or a local copy, that resolves all that it can and tells the result only. */
+    /** Reads a file from an older node or offline cache, which has only the resolved keys. */
     private List<PropertyDocument> asResolved(FileContent content) {
         if (content.keys() == null || content.keys().isEmpty()) return List.of();
         Coordinate file = new Coordinate(environment, application, content.cluster(), content.file());
@@ -102,7 +102,7 @@ final class DocumentReader {
     private static @Nullable List<PropertySource<?>> load(FileLayer layer) throws IOException {
         String name = layer.file().file().toLowerCase(Locale.ROOT);
         if (name.endsWith(".properties")) {
-            // They are read as ISO-8859-1.
+            // Spring Boot reads properties files as ISO-8859-1.
             byte[] ascii = Escapes.ascii(TextFile.of(layer.text()).text()).getBytes(StandardCharsets.US_ASCII);
             return load(new PropertiesPropertySourceLoader(), layer, ascii);
         }
@@ -121,7 +121,7 @@ final class DocumentReader {
     private static Map<String, Object> values(PropertySource<?> document, FileLayer layer) {
         Map<String, Object> values = new LinkedHashMap<>();
         ((MapPropertySource) document).getSource().forEach((name, value) -> {
-            // The centre has followed it.
+            // The server has already resolved the import.
             if (name.equals(IMPORT) || name.startsWith(IMPORT + "[")) return;
             boolean tracked = value instanceof OriginTrackedValue;
             Object plain = tracked ? ((OriginTrackedValue) value).getValue() : value;
@@ -136,8 +136,9 @@ final class DocumentReader {
     }
 
     /**
-     * A value with what Attune has of its own in place, as Spring understands it: there a backslash marks a
-     * dollar-brace that is text. What releases of the first format left was always Spring's.
+     * Returns a value with Attune's secrets and references filled in, in Spring's syntax, where a backslash escapes a
+     * literal dollar-brace. Releases in the first format left all remaining syntax to Spring, so they are not
+     * converted.
      */
     private static String meaning(String value, FileLayer layer) {
         String filled = layer.filled(value);

@@ -2,7 +2,7 @@ package dev.attune.spring.source;
 
 import java.util.Locale;
 
-/** Spells a properties text in ASCII only, with the same meaning. */
+/** Converts the content of a properties file to equivalent ASCII, with Unicode escapes. */
 final class Escapes {
     private Escapes() {}
 
@@ -11,7 +11,7 @@ final class Escapes {
         boolean escaped = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            // A backslash before it, which means nothing there, begins the escape.
+            // A backslash before a non-ASCII character has no effect, so it is reused to begin the escape.
             if (c < 128) out.append(c);
             else out.append(escaped ? "u" : "\\u").append(String.format(Locale.ROOT, "%04x", (int) c));
             escaped = c == '\\' && !escaped;

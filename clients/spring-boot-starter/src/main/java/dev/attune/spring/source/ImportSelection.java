@@ -10,29 +10,29 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which files of an application one import location means.
+ * The files of an application that one import location selects.
  *
- * @param application whose files
- * @param file exactly this one, or its variant for the profile; null for all files
- * @param profile the profile; null for what every profile reads
+ * @param application the application that owns the files
+ * @param file the only file, or the file whose variant for the profile is selected; null for all files
+ * @param profile the Spring profile; null for the files that all profiles read
  */
 record ImportSelection(String application, @Nullable String file, @Nullable String profile) {
     private static final String BASE = "application";
 
-    // The strongest first, as in Spring Boot's own folders.
+    // Highest precedence first, as in Spring Boot's own config locations.
     private static final List<String> ENDINGS = List.of("properties", "xml", "yml", "yaml");
 
     private static final Comparator<String> STRONGEST_FIRST = Comparator.comparing(ImportSelection::stem)
             .thenComparing(ImportSelection::rank)
             .thenComparing(Comparator.naturalOrder());
 
-    /** What tells it from any other selection, in names of property sources and in messages. */
+    /** Returns the unique name of this selection, for property sources and messages. */
     String sourceName() {
         if (file != null) return "attune:" + application + "/" + exactName(file);
         return "attune:" + application + "/" + (profile == null ? "*" : "*-" + profile + ".*");
     }
 
-    /** Those of an application's files that are meant, the strongest first. */
+    /** Returns the selected files among an application's files, highest precedence first. */
     List<String> of(Collection<String> files) {
         if (file != null) return files.contains(exactName(file)) ? List.of(exactName(file)) : List.of();
         Set<String> stems = files.stream().map(ImportSelection::stem).collect(Collectors.toSet());
@@ -45,7 +45,7 @@ record ImportSelection(String application, @Nullable String file, @Nullable Stri
                 .toList();
     }
 
-    /** Files that count only with a profile though they are not called {@code application-…}, and that profile. */
+    /** Returns the profile-specific files that are not named {@code application-…}, each with its profile. */
     static SortedMap<String, String> onlyWithProfile(Collection<String> files) {
         Set<String> stems = files.stream().map(ImportSelection::stem).collect(Collectors.toSet());
         SortedMap<String, String> all = new TreeMap<>();
@@ -57,9 +57,9 @@ record ImportSelection(String application, @Nullable String file, @Nullable Stri
     }
 
     /**
-     * The profile that a file is for; empty when every profile reads it. {@code db-blue.yaml} is for {@code blue} where
-     * there is a {@code db.yaml}, or an {@code application-blue.yaml} that shows what the word means:
-     * {@code feature-flags.yaml} alone is for everybody.
+     * Returns the profile of a file, or an empty string if all profiles read it. {@code db-blue.yaml} belongs to
+     * {@code blue} if there is a {@code db.yaml}, or an {@code application-blue.yaml} that shows that {@code blue} is a
+     * profile. On its own, {@code feature-flags.yaml} is read by all profiles.
      */
     private static String profileOf(String stem, Set<String> stems) {
         for (int dash = stem.indexOf('-'); dash > 0; dash = stem.indexOf('-', dash + 1)) {

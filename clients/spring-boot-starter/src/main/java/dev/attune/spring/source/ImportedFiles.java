@@ -22,11 +22,12 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
 /**
- * The files that one import location means, laid out as Spring lays out bundled ones: a property source for each
- * document, the strongest first. Which documents there are changes with releases, the property sources stay: the first
- * shows the strongest document of whatever state the reading thread sees, and so on; where there are more than
- * documents, the last ones are empty. One that is empty is there from the start, since its place could not be found
- * later. Safe to share between threads.
+ * The files of one import location, arranged as Spring arranges bundled files: one property source per document,
+ * highest precedence first. Thread-safe.
+ *
+ * <p>Releases change the documents, but the property sources stay. The n-th source shows the n-th document of the
+ * snapshot that the reading thread sees, and surplus sources are empty. One empty source exists from the start, because
+ * its position could not be determined later.
  */
 final class ImportedFiles {
     private static final Log LOG = LogFactory.getLog(ImportedFiles.class);
@@ -35,21 +36,21 @@ final class ImportedFiles {
     private final ImportSelection selection;
     private final Map<String, AttunePropertySource> sources = new HashMap<>();
     private volatile Layout layout;
-    // Looked up once: the connection takes a lock for it.
+    // Cached, because the connection takes a lock to look it up.
     private volatile @Nullable Config config;
-    // One for what is in force and one for what is tried, so that they do not push each other out.
+    // The active snapshot and the one being validated are cached separately, so that neither evicts the other.
     private volatile @Nullable View inForce;
     private volatile @Nullable View tried;
 
     /**
-     * How documents come to property sources.
+     * The mapping of documents to property sources.
      *
-     * @param names of the property sources, in order
-     * @param activation tells which documents count; null while Spring finds that out itself
+     * @param names the names of the property sources, in order
+     * @param activation decides which documents are active; null during startup, when Spring decides that
      */
     private record Layout(List<String> names, @Nullable Activation activation) {}
 
-    /** What one state has of these files. */
+    /** The documents of these files in one snapshot. */
     private record View(ConfigSnapshot state, Layout layout, List<PropertyDocument> documents) {}
 
     ImportedFiles(AttuneConnection connection, ImportSelection selection) {
@@ -66,7 +67,7 @@ final class ImportedFiles {
         return selection;
     }
 
-    /** Makes the property sources for the state in force, the weakest first, as Spring Boot takes them. */
+    /** Creates the property sources for the active snapshot, lowest precedence first, as Spring Boot expects. */
     synchronized List<PropertySource<?>> begin() {
         List<PropertyDocument> documents = connection.isReading() ? view().documents() : List.of();
         // Running instances reject such a release. A stored one must not stop an application that has always started
@@ -94,12 +95,12 @@ final class ImportedFiles {
         return made;
     }
 
-    /** The property source of this name; null when it is none of these. */
+    /** Returns the property source with this name, or null if it does not belong to this import. */
     synchronized @Nullable AttunePropertySource source(String name) {
         return sources.get(name);
     }
 
-    /** Spring has left out the documents that do not count; from now on this is found out here. */
+    /** Takes over the activation of documents from Spring, which has dropped the inactive ones at startup. */
     synchronized void follow(ConfigurableEnvironment environment, Activation activation) {
         if (layout.activation() != null) return;
         List<String> there = new ArrayList<>();
@@ -108,7 +109,7 @@ final class ImportedFiles {
         layout = new Layout(List.copyOf(there), activation);
     }
 
-    /** Adds property sources, empty ones as yet, where a state has more documents than there are. */
+    /** Adds property sources until there is one for each document of a snapshot, plus a spare. */
     synchronized void makeRoom(ConfigSnapshot state, List<MutablePropertySources> environments) {
         Layout now = layout;
         if (now.activation() == null || now.names().isEmpty()) return;
@@ -123,7 +124,7 @@ final class ImportedFiles {
         if (names.size() > now.names().size()) layout = new Layout(List.copyOf(names), now.activation());
     }
 
-    /** The document that a property source shows to the present thread; null when it is empty. */
+    /** Returns the document that a property source shows to the calling thread, or null if the source is empty. */
     @Nullable PropertyDocument document(String sourceName) {
         View view = view();
         int place = view.layout().names().indexOf(sourceName);
@@ -203,7 +204,7 @@ final class ImportedFiles {
         return known;
     }
 
-    /** The names whose value a change makes another one, as far as these files decide it. */
+    /** Returns the names whose value in these files changes. */
     Set<String> changed(ConfigChange change) {
         Layout now = layout;
         Values before = new Values(documents(change.before(), now));
@@ -214,10 +215,10 @@ final class ImportedFiles {
         return changed;
     }
 
-    /** What several documents say together. */
+    /** The merged values of several documents. */
     private static final class Values {
         private final Map<String, Object> first = new HashMap<>();
-        // A list comes from one document, whole.
+        // A list is taken from one document as a whole.
         private final Map<String, Object> ofLists = new HashMap<>();
 
         Values(List<PropertyDocument> documents) {

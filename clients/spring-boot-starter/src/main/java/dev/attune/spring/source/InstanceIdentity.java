@@ -9,14 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Who this process says it is. */
+/** Builds the identity that this process reports to the server. */
 final class InstanceIdentity {
-    // OpenTelemetry's name, as in resources.
+    // The OpenTelemetry resource attribute for the version.
     private static final String VERSION = "service.version";
 
     private InstanceIdentity() {}
 
-    /** @param version of the application's code; empty when it is not known */
+    /** @param version the version of the application's code; empty if unknown */
     static InstanceSpec of(
             AttuneProperties properties, String application, String version, Supplier<String> defaultId) {
         AttuneProperties.Instance instance = properties.instance();
@@ -49,7 +49,7 @@ final class InstanceIdentity {
         try {
             host = InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            // A machine that does not know its own name still has processes.
+            // The host cannot resolve its own name, but the process still needs an id.
             host = "localhost";
         }
         return host.replaceAll("[^A-Za-z0-9-]", "-") + "-"

@@ -58,7 +58,7 @@ final class PropertyDocument {
         return values;
     }
 
-    /** Not to be changed. */
+    /** Returns the property names. The caller must not modify the array. */
     String[] names() {
         return names;
     }

@@ -13,8 +13,8 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Gives back the spelling of YAML values that are another text once they are read: {@code NO}, a country, would be
- * {@code false}, and version {@code 1.10} would be {@code 1.1}. They bind to booleans and numbers all the same.
+ * Restores the original spelling of YAML values that parsing would change: the country code {@code NO} would become
+ * {@code false}, and version {@code 1.10} would become {@code 1.1}. The values still bind to booleans and numbers.
  */
 final class Spelling {
     // yes, no, on, off; decimals.

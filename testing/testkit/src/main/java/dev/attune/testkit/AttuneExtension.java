@@ -34,7 +34,7 @@ public final class AttuneExtension implements ParameterResolver {
 
     /** Returns the server of the test class of {@code context}, and starts it if necessary. */
     public TestServer server(ExtensionContext context) {
-        // A test's own context ends with the test; its class's outlives all of them.
+        // Use the context of the class, because that of a test method is closed after the test.
         ExtensionContext holder =
                 context.getTestMethod().isPresent() ? context.getParent().orElse(context) : context;
         return holder.getStore(HERE)

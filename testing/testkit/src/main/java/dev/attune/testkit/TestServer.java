@@ -52,7 +52,7 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
     /** Starts a server and waits until it is ready. */
     public static TestServer start() throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("attune-test");
-        // The engine tells the members of one process apart by their names.
+        // The consensus engine identifies the members in one process by name, so each needs a unique one.
         String name =
                 "test-" + Long.toUnsignedString(ThreadLocalRandom.current().nextLong(), 36);
         NodeOptions options = NodeOptions.single(new MemberId(name), directory.resolve("data"), 0, 0)

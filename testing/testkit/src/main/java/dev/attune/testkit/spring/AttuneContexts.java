@@ -12,11 +12,11 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * Keeps the context of an {@link AttuneTest} apart from contexts of other classes that look the same, and that of an
- * {@link AttuneConfigTest} small.
+ * Prevents an {@link AttuneTest} from sharing its context with other test classes that have the same configuration, and
+ * limits the context of an {@link AttuneConfigTest} to its slice.
  */
 final class AttuneContexts implements ContextCustomizerFactory {
-    /** Made by Spring. */
+    /** Instantiated by Spring. */
     AttuneContexts() {}
 
     @Override
@@ -26,15 +26,15 @@ final class AttuneContexts implements ContextCustomizerFactory {
         return AnnotatedElementUtils.hasAnnotation(test, AttuneTest.class) ? new Apart(test) : null;
     }
 
-    /** A part of the key by which contexts are shared. */
+    /** Makes Spring's context cache key unique to the test class. */
     private record Apart(Class<?> test) implements ContextCustomizer {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-            // Nothing to change: being different is all.
+            // Nothing to customize: this record only changes the cache key.
         }
     }
 
-    /** The same, and the application's beans stay away but for properties. */
+    /** Like {@link Apart}, but also disables auto-configuration and scans only for properties classes. */
     private record Slice(Class<?> test) implements ContextCustomizer {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {

@@ -15,12 +15,12 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 final class AttuneTestExtension implements BeforeAllCallback, AfterAllCallback {
     private final Map<String, @Nullable String> before = new HashMap<>();
 
-    /** Made by JUnit. */
+    /** Instantiated by JUnit. */
     AttuneTestExtension() {}
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        // Spring's search, since a slice hands its own values on by aliases.
+        // Use Spring's annotation lookup, because a test slice passes its attributes through @AliasFor.
         AttuneTest test = Objects.requireNonNull(
                 AnnotatedElementUtils.findMergedAnnotation(context.getRequiredTestClass(), AttuneTest.class));
         TestServer server = new AttuneExtension().server(context);

@@ -6,14 +6,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.core.type.classreading.MetadataReader;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 
-/** Has a scan for components find properties classes only. */
+/** Restricts component scanning to {@code @ConfigurationProperties} classes. */
 final class PropertiesOnly extends TypeExcludeFilter {
     @Override
     public boolean match(MetadataReader found, MetadataReaderFactory readers) {
         return !found.getAnnotationMetadata().hasAnnotation(ConfigurationProperties.class.getName());
     }
 
-    // Spring compares filters to tell contexts apart; all of these are alike.
+    // Spring compares filters when it caches contexts, and all instances are equivalent.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof PropertiesOnly;

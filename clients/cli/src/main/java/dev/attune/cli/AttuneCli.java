@@ -42,7 +42,7 @@ public final class AttuneCli {
 
     private AttuneCli() {}
 
-    /** Runs one command and ends the process with its {@link ExitCode}. */
+    /** Runs one command and exits with its {@link ExitCode}. */
     public static void main(String[] arguments) {
         int exit =
                 run(arguments, Terminal.system(), System.getenv(), Path.of("").toAbsolutePath());
@@ -61,7 +61,7 @@ public final class AttuneCli {
     public static int run(
             String[] arguments, Terminal terminal, Map<String, String> environment, Path workingDirectory) {
         for (int i = 0; i < arguments.length; i++) {
-            // What Java puts for bytes that it could not read; released, they would be lost for good.
+            // Java substitutes U+FFFD for bytes that it cannot decode. Releasing that would lose the original text.
             if (arguments[i].indexOf('\uFFFD') < 0) continue;
             terminal.say("attune: argument " + (i + 1) + " has characters that cannot be read in this locale.\n"
                     + "Set a UTF-8 locale, as in LC_ALL=C.UTF-8, or give the text in a file (-f).");
@@ -76,7 +76,8 @@ public final class AttuneCli {
         configure(commands, terminal);
         commands.setExecutionExceptionHandler((failure, command, parsed) -> fail(failure, terminal, parsed));
         commands.setExpandAtFiles(false);
-        int exit = commands.execute(ArgumentFiles.expand(commands, ExecCommand.named(arguments), terminal::say));
+        int exit =
+                commands.execute(ArgumentFiles.expand(commands, ExecCommand.expandAddress(arguments), terminal::say));
         terminal.out().flush();
         return exit;
     }

@@ -30,8 +30,9 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The REST API of a server. Tries the endpoints in turn while that cannot apply a change twice: when no connection was
- * made, or when the answer says so. Failures are {@link AttuneException}s with the server's code. Used by one thread.
+ * A client for the REST API. It fails over to the next endpoint only if that cannot apply a change twice: when no
+ * connection was made, or when the error is safe to retry. Failures are {@link AttuneException}s with the server's
+ * code. Not thread-safe.
  */
 public final class ApiClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
@@ -52,7 +53,7 @@ public final class ApiClient {
     private boolean unchecked;
     private boolean retries = true;
 
-    /** A client for this connection. */
+    /** Creates a client for this connection. */
     public ApiClient(Connection connection) {
         this(connection, warning -> {});
     }
@@ -84,7 +85,7 @@ public final class ApiClient {
         }
     }
 
-    /** The answer to a GET, as JSON. */
+    /** Sends a GET request and returns the response as JSON. */
     public JsonNode get(ApiPath path) {
         return call(ApiRequest.get(path));
     }
@@ -99,7 +100,7 @@ public final class ApiClient {
         return new ApiResponse<>(call(request), type);
     }
 
-    /** The answer to any call, as JSON; missing when there is no body. */
+    /** Sends a request and returns the response as JSON, or a missing node if it has no body. */
     public JsonNode call(ApiRequest request) {
         byte[] body = bytes(request);
         try {
@@ -112,7 +113,7 @@ public final class ApiClient {
         }
     }
 
-    /** The body of the answer to any call. */
+    /** Sends a request and returns the response body. */
     public byte[] bytes(ApiRequest request) {
         try (InputStream body = send(request).body()) {
             return body.readAllBytes();
@@ -121,7 +122,7 @@ public final class ApiClient {
         }
     }
 
-    /** The answer to any call as it arrives; the caller closes its body. */
+    /** Sends a request and returns the response as a stream. The caller closes the body. */
     public HttpResponse<InputStream> send(ApiRequest request) {
         long deadline = System.nanoTime() + connection.timeout().toNanos();
         long latestDeadline = System.nanoTime() + connection.timeout().toNanos() * BULK_TIMEOUT_FACTOR;
@@ -142,7 +143,7 @@ public final class ApiClient {
                 if (response.statusCode() < 300) return awaitInstances(request, response);
                 failure = refusal(problem(response));
                 if (failure.code().retry() != ErrorCode.Retry.SAFE) throw failure;
-                // The node is working, and the request has waited there for its turn.
+                // The node is healthy and had queued the request, so that time does not count toward the timeout.
                 if (failure.code() == ErrorCode.OVERLOADED)
                     deadline = Math.min(deadline + System.nanoTime() - sentNanos, latestDeadline);
             } catch (ConnectException | HttpConnectTimeoutException e) {
@@ -152,7 +153,7 @@ public final class ApiClient {
                                 + "; start one with 'attune server', or give another address with --endpoints",
                         e);
             } catch (SSLHandshakeException e) {
-                // Nothing was sent, and trying again meets the same certificate.
+                // Nothing was sent, and a retry would get the same certificate.
                 throw new AttuneException(
                         ErrorCode.UNAUTHENTICATED,
                         "the certificate of " + base() + " is not trusted (" + e.getMessage()
@@ -199,7 +200,7 @@ public final class ApiClient {
         return Long.toHexString(clientId) + "-" + ++calls;
     }
 
-    /** The failure itself; one about the token says which was sent, as there are several places it may come from. */
+    /** Adds the origin of the token to an authentication error, because the token can come from several places. */
     private AttuneException refusal(AttuneException failure) {
         if (failure.code() != ErrorCode.UNAUTHENTICATED) return failure;
         String token = connection.token();
@@ -237,7 +238,7 @@ public final class ApiClient {
     private HttpResponse.BodyHandler<InputStream> bodyOf(ApiRequest request) {
         return request.streaming()
                 ? HttpResponse.BodyHandlers.ofInputStream()
-                : AnswerBody.silentAtMost(connection.timeout());
+                : TimedResponseBody.withReadTimeout(connection.timeout());
     }
 
     private URI base() {

@@ -8,10 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call.
+ * A request to the REST API.
  *
- * @param body what to send; null for nothing
- * @param streaming the answer may take as long as it likes
+ * @param body the request body; null for none
+ * @param streaming whether the response has no timeout
  */
 public record ApiRequest(
         String method, ApiPath path, Map<String, String> headers, byte @Nullable [] body, boolean streaming) {
@@ -24,17 +24,17 @@ public record ApiRequest(
         return new ApiRequest("GET", path, Map.of("Accept", "application/json"), null, false);
     }
 
-    /** A GET of bytes as they are stored. */
+    /** Returns a GET request for the raw stored bytes. */
     public static ApiRequest getBytes(ApiPath path) {
         return of("GET", path);
     }
 
-    /** A call with no body. */
+    /** Returns a request without a body. */
     public static ApiRequest of(String method, ApiPath path) {
         return new ApiRequest(method, path, Map.of(), null, false);
     }
 
-    /** A call with a JSON body. */
+    /** Returns a request with a JSON body. */
     public static ApiRequest json(String method, ApiPath path, JsonNode body) {
         byte[] text = CliJson.line(body).getBytes(StandardCharsets.UTF_8);
         return new ApiRequest(method, path, Map.of("Content-Type", "application/json"), text, false);
@@ -45,19 +45,19 @@ public record ApiRequest(
         return json(method, path, CliJson.tree(body));
     }
 
-    /** A call with bytes as they are. */
+    /** Returns a request with a raw body. */
     public static ApiRequest raw(String method, ApiPath path, byte[] body) {
         return new ApiRequest(method, path, Map.of("Content-Type", "application/octet-stream"), body, false);
     }
 
-    /** The same with one more header. */
+    /** Returns a copy with an additional header. */
     public ApiRequest with(String header, String value) {
         var more = new LinkedHashMap<>(headers);
         more.put(header, value);
         return new ApiRequest(method, path, more, body, streaming);
     }
 
-    /** The same without a time limit for the answer. */
+    /** Returns a copy without a response timeout. */
     public ApiRequest stream() {
         return new ApiRequest(method, path, headers, body, true);
     }

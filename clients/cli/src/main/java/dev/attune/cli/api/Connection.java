@@ -11,14 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which server, as whom.
+ * The addresses and credentials for a server cluster.
  *
- * @param endpoints base addresses of nodes, tried in order; never empty
- * @param token bearer token; null to call without one
- * @param tokenOrigin where the token was found, for messages; empty without one
+ * @param endpoints the base addresses of the nodes, tried in order; never empty
+ * @param token the bearer token; null for none
+ * @param tokenOrigin where the token was found, for messages; empty without a token
  * @param tokenFile the file that the token came from; null if it came from elsewhere
- * @param authority PEM certificates of whom to trust behind {@code https}; null for those that Java trusts
- * @param timeout for one whole call, over all endpoints
+ * @param authority the CA certificates in PEM to trust for {@code https}; null for the JDK's default
+ * @param timeout the timeout of one whole call, across all endpoints
  */
 public record Connection(
         List<URI> endpoints,
@@ -54,7 +54,7 @@ public record Connection(
         }
     }
 
-    /** Without the token, which must not reach a log by accident. */
+    /** Omits the token, so that it cannot be logged by accident. */
     @Override
     public String toString() {
         return "Connection" + endpoints;

@@ -20,13 +20,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the connection to use. For endpoints and token alike the first of these that is there wins: the flag, the
- * environment ({@code ATTUNE_ENDPOINTS}, {@code ATTUNE_TOKEN}, {@code ATTUNE_TOKEN_FILE}, {@code ATTUNE_CA_FILE}), a login, the
- * user's configuration file ({@code ~/.config/attune/config}: {@code endpoints=}, {@code token=}, {@code token-file=},
- * {@code ca-file=}), and what a node on this machine uses by default. A token is never taken from the command line, where every local user could read it.
+ * Resolves the connection to use. For both the endpoints and the token, the first of these sources wins: the flag, the
+ * environment ({@code ATTUNE_ENDPOINTS}, {@code ATTUNE_TOKEN}, {@code ATTUNE_TOKEN_FILE}, {@code ATTUNE_CA_FILE}), a
+ * login, the user's configuration file ({@code ~/.config/attune/config}: {@code endpoints=}, {@code token=},
+ * {@code token-file=}, {@code ca-file=}), and the defaults of a local node. A token is never taken from the command
+ * line, where every local user could read it.
  */
 public final class ConnectionSettings {
-    /** Where a node listens by default. */
+    /** The default address of a node. */
     public static final String DEFAULT_ENDPOINT = "http://127.0.0.1:7420";
 
     private final Map<String, String> environment;
@@ -35,7 +36,7 @@ public final class ConnectionSettings {
 
     /**
      * @param environment the process environment
-     * @param workingDirectory where {@code attune-data} may lie
+     * @param workingDirectory the directory that may contain {@code attune-data}
      */
     public ConnectionSettings(Map<String, String> environment, Path workingDirectory) {
         this(environment, workingDirectory, "");
@@ -80,8 +81,8 @@ public final class ConnectionSettings {
     }
 
     /**
-     * The connection for these flags; null means not given. Throws {@link IllegalArgumentException} for an address
-     * or file that cannot be used.
+     * Returns the connection for these flags, which are null if not given. Throws {@link IllegalArgumentException} for
+     * an invalid address or file.
      */
     public Connection resolve(
             @Nullable String endpointsFlag,
@@ -134,7 +135,7 @@ public final class ConnectionSettings {
         return context.isEmpty() && Files.isReadable(local) ? readToken(local) : null;
     }
 
-    /** Where the token of a login at these nodes lies. It is sent to no others. */
+    /** Returns the file that stores the login token for these nodes. The token is sent to no other nodes. */
     public Path loginFile(List<URI> nodes) {
         String all = nodes.stream().map(URI::toString).sorted().collect(Collectors.joining(","));
         return userFilePath()
@@ -188,7 +189,7 @@ public final class ConnectionSettings {
                 throw new IllegalArgumentException(
                         "endpoint: " + UrlCredentials.hideInAddress(part) + " (expected: http://host:port)");
             }
-            // Said aloud, because not every client takes 443 for granted.
+            // Add the port explicitly, because not every client defaults to 443.
             if ("https".equals(uri.getScheme()) && uri.getPort() < 0)
                 uri = URI.create("https://" + uri.getHost() + ":443" + uri.getRawPath());
             endpoints.add(uri);

@@ -7,24 +7,24 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Reads server-sent events from a body, one by one. Used by one thread. */
+/** Reads server-sent events from a response body. Not thread-safe. */
 public final class EventStream implements AutoCloseable {
     private final BufferedReader reader;
 
-    /** Reads from {@code body} and closes it in the end. */
+    /** Creates a reader that owns {@code body} and closes it. */
     public EventStream(InputStream body) {
         this.reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
     }
 
     /**
-     * One event.
+     * A server-sent event.
      *
-     * @param id what to resume from; empty when the event has none
-     * @param type its name; {@code message} when it has none
+     * @param id the position to resume from; empty if the event has none
+     * @param type the event name; {@code message} if it has none
      */
     public record ServerEvent(String id, String type, String data) {}
 
-    /** The next event, waiting for it; null at the end of the stream. Comments and heartbeats are passed over. */
+    /** Blocks until the next event, and returns null at the end of the stream. Skips comments and heartbeats. */
     public @Nullable ServerEvent next() throws IOException {
         String id = "";
         String type = "message";

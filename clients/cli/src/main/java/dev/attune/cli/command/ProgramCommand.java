@@ -8,8 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
 /**
- * A program of the distribution with a command line of its own. The launcher starts it directly, with the JVM flags it
- * wants; these commands stand for it in the help and the completion, and still work when only the CLI was started.
+ * A program of the distribution that has its own command line. The launcher starts it directly, with the JVM flags it
+ * needs. These commands represent it in help and completion, and also run it if the CLI was started without the
+ * launcher.
  */
 abstract class ProgramCommand implements Callable<Integer> {
     private final String mainClass;
@@ -26,7 +27,7 @@ abstract class ProgramCommand implements Callable<Integer> {
         try {
             Class.forName(mainClass).getMethod("main", String[].class).invoke(null, (Object)
                     arguments.toArray(String[]::new));
-            // A main that returns has left threads at work; the process ends with them.
+            // If main returns, its threads are still running. Wait until they exit the process.
             Thread.currentThread().join();
             return 0;
         } catch (ClassNotFoundException e) {

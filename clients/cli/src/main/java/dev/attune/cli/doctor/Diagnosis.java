@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what is wrong in what the API says of members and tokens. */
+/** Finds problems in the members and tokens that the API reports. */
 public final class Diagnosis {
     private static final long BEHIND_MAX = 10_000;
     private static final int INDEX_PERCENT_HIGH = 80;
@@ -44,7 +44,7 @@ public final class Diagnosis {
         this.now = now;
     }
 
-    /** Problems come first. */
+    /** Returns the findings, with problems before advice. */
     public static List<Finding> of(List<MemberReport> members, List<TokenInfo> tokens, Instant now) {
         Diagnosis diagnosis = new Diagnosis(members, now);
         diagnosis.voters();
@@ -305,7 +305,7 @@ public final class Diagnosis {
                         "Create a permanent one: attune token create NAME --role admin --to FILE"));
     }
 
-    /** Who has which value. */
+    /** Groups the ids of the responding members by the value of a field. */
     private Map<String, List<String>> groupIds(Function<MemberReport, String> field) {
         Map<String, List<String>> ids = new TreeMap<>();
         for (var member : answering)
@@ -315,7 +315,7 @@ public final class Diagnosis {
     }
 
     private void token(TokenInfo token) {
-        // Those that live for a day at most are meant to end.
+        // Ignore tokens with a lifetime of at most a day, which are meant to expire.
         Instant shortLived = parseTime(token.created()).orElse(now).plus(Duration.ofDays(1));
         parseTime(token.expires())
                 .filter(end -> end.isAfter(shortLived) && end.isAfter(now))

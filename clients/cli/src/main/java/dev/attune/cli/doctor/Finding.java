@@ -1,14 +1,14 @@
 package dev.attune.cli.doctor;
 
 /**
- * One thing that needs an operator.
+ * A problem or a piece of advice for an operator.
  *
- * @param code names the kind, for scripts
- * @param what is the matter
- * @param next what to do
+ * @param code identifies the kind of finding, for scripts
+ * @param what the description of the problem
+ * @param next the suggested action
  */
 public record Finding(Severity severity, String code, String what, String next) {
-    /** How soon. */
+    /** The urgency of a finding. */
     public enum Severity {
         /** Something does not work, or is about to stop. */
         PROBLEM,

@@ -14,13 +14,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Apollo's export: {@code owner/app/ENV/app+cluster+namespace.format}, since 2.0.0 with a JSON list of items as content,
- * before that with the text. {@code app+namespace.appnamespace.metadata} says which namespaces are public.
+ * Reads an Apollo export, whose paths are {@code owner/app/ENV/app+cluster+namespace.format}. Since Apollo 2.0.0 a file
+ * contains a JSON list of items, and before that the plain content. {@code app+namespace.appnamespace.metadata} says
+ * which namespaces are public.
  */
 final class ApolloExport implements SourceSystem.Reader {
     private static final String NAMESPACE = ".appnamespace.metadata";
 
-    /** A file of the export: its path, its environment (empty when there is no folder for it), and its name's parts. */
+    /** A file of the export, with the parts of its path. The environment is empty if the file is in no folder. */
     private record Item(String path, String environment, String application, String cluster, String file) {
         static @Nullable Item of(String path) {
             String[] folders = path.split("/", -1);
@@ -113,7 +114,7 @@ final class ApolloExport implements SourceSystem.Reader {
                 builder.note(item.path + ": a private namespace with the name of a public namespace of " + owner
                         + ". Attune gives Apollo clients the keys of both. Rename one before you move these clients.");
         } else if (owner != null && there.contains(owner + "/" + item.file)) {
-            // What an application says in a public namespace of another one is put over it key by key.
+            // An application's values in another application's public namespace override it key by key.
             if (item.file.endsWith(".properties"))
                 text = ImportLine.before(file, text, List.of(builder.named(owner) + "/" + file));
         } else if (owner != null) {

@@ -11,13 +11,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items of a namespace as Apollo exports them: for properties one item a line, comments and empty lines being items
- * without a key; for every other format one item {@code content} with the whole text.
+ * Converts the items of an exported Apollo namespace. A properties namespace has one item per line, and comments and
+ * empty lines are items without a key. Every other format has a single item, {@code content}, with the whole file.
  */
 final class ApolloItems {
     private ApolloItems() {}
 
-    /** The text that a namespace stands for; null when there is none. A content that is no list of items is the text. */
+    /**
+     * Returns the content of a namespace, or null if it has none. Input that is not a list of items is returned as is.
+     */
     static byte @Nullable [] text(String path, String file, byte[] content) {
         boolean properties = file.endsWith(".properties");
         JsonNode items = items(content, properties);
@@ -45,7 +47,7 @@ final class ApolloItems {
         return items;
     }
 
-    /** Properties are never a list in brackets; a JSON file may be one, so there it takes what only Apollo writes. */
+    /** A properties file is never a JSON list. A JSON file can be one, so its items must have Apollo's own fields. */
     private static boolean isItem(JsonNode each, boolean properties) {
         return each.has("key")
                 && (properties

@@ -15,16 +15,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Our own export: {@code application/cluster/file}, which may lie in further folders. */
+/** Reads an Attune export, whose paths are {@code application/cluster/file}, optionally inside further folders. */
 final class AttuneExport implements SourceSystem.Reader {
-    /** The entry with everything but texts; exports of early versions have none. */
+    /** The file with everything except the file contents. Exports of early versions do not have it. */
     static final String SETTINGS = "attune.json";
 
     private static final String HIDDEN = "in a folder whose name starts with a dot";
 
     @Override
     public ImportedEnvironment read(ImportOptions options, SourceFiles source) {
-        source.files().keySet().forEach(path -> requireOurs(source, path));
+        source.files().keySet().forEach(path -> requireAttuneFormat(source, path));
         var builder = new EnvironmentBuilder(options, source);
         String settingsPath = findSettings(source);
         FolderManifest manifest = settingsPath == null
@@ -104,8 +104,8 @@ final class AttuneExport implements SourceSystem.Reader {
                 found.refused());
     }
 
-    /** Refuses what another system wrote: much of it would pass for ours, with names and contents that mean nothing. */
-    private static void requireOurs(SourceFiles source, String path) {
+    /** Refuses an Apollo or Nacos export, which could otherwise be imported with meaningless names and contents. */
+    private static void requireAttuneFormat(SourceFiles source, String path) {
         String[] parts = path.split("/", -1);
         String name = parts[parts.length - 1];
         if (name.split("\\+", -1).length == 3 || name.endsWith(".appnamespace.metadata")) throw other(source, "Apollo");

@@ -24,12 +24,12 @@ final class EnvironmentBuilder {
         this.source = source;
     }
 
-    /** The name that something of the source gets here. */
+    /** Returns a name from the source with the renames applied. */
     String named(String name) {
         return options.renames().getOrDefault(name, name);
     }
 
-    /** Takes a file; {@code path} is where the source has it. */
+    /** Adds a file. {@code path} is its path in the source. */
     void put(String path, Place place, byte[] text) {
         Coordinate file;
         try {
@@ -51,7 +51,7 @@ final class EnvironmentBuilder {
         byPlace.put(file.toString(), file);
     }
 
-    /** Where a file goes to. */
+    /** The target address of a file. */
     record Place(String application, String cluster, String file) {}
 
     void skip(String path, String reason) {
@@ -71,7 +71,7 @@ final class EnvironmentBuilder {
         settings.put(key, update.apply(settings.getOrDefault(key, DesiredSettings.UNCHANGED)));
     }
 
-    /** The whole; refuses what could not be placed. */
+    /** Returns the environment. Fails if a file could not be added, unless the source is a running server. */
     ImportedEnvironment build() {
         List<String> problems = source.refused().stream()
                 .map(each -> each.path() + ": " + each.reason())

@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What a file's content is. Here the suffix of its name says so, elsewhere a type beside it may. */
+/** The type of a file's content. Attune derives it from the file extension; other servers may store it separately. */
 enum FileType {
     PROPERTIES("properties"),
     YAML("yaml yml"),
     JSON("json"),
     XML("xml"),
     TOML("toml"),
-    /** Without keys. */
+    /** Text without keys. */
     TEXT("txt text html htm"),
-    /** Nothing says what it is. */
+    /** The type could not be determined. */
     UNKNOWN("");
 
     private static final Pattern PAIR = Pattern.compile("[^\\s=:#!][^\\s=:]*\\s*=.*");
     private static final Pattern YAML_KEY = Pattern.compile("(- )?[^\\s=:#]+:(\\s.*)?|---.*");
 
-    /** Split at spaces, the usual one first. */
+    /** The file extensions, separated by spaces, with the usual one first. */
     private final String suffixes;
 
     FileType(String suffixes) {
@@ -30,19 +30,19 @@ enum FileType {
         return !suffix.isEmpty() && List.of(suffixes.split(" ", -1)).contains(suffix);
     }
 
-    /** By the suffix of a name. */
+    /** Returns the type for the extension of a file name. */
     static FileType ofName(String name) {
         int dot = name.lastIndexOf('.');
         return dot < 0 ? UNKNOWN : ofType(name.substring(dot + 1));
     }
 
-    /** By the word for a type. */
+    /** Returns the type with this name. */
     static FileType ofType(String type) {
         for (FileType each : values()) if (each.has(type.toLowerCase(Locale.ROOT))) return each;
         return UNKNOWN;
     }
 
-    /** By the first line that is no comment. */
+    /** Guesses the type from the first line that is not empty or a comment. */
     static FileType ofContent(String text) {
         for (String line : text.split("\\R", 200)) {
             String first = line.strip();

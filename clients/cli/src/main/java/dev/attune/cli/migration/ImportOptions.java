@@ -8,13 +8,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to import, and under which names.
+ * The options that select and rename the files of an import.
  *
- * @param environment where it goes to
- * @param part the environment or namespace of the source to take; null for its only one
- * @param profiles of Spring whose files are taken; empty for the one named like the environment
- * @param applications names that are applications, though they look like another's profile
- * @param renames other names for applications, clusters and files of the source
+ * @param environment the target environment
+ * @param part the environment or namespace to import from the source; null if it has only one
+ * @param profiles the Spring profiles whose files are imported; empty for the one named like the environment
+ * @param applications the names that are applications, although they look like a profile of another application
+ * @param renames new names for applications, clusters and files of the source
  * @param excludes patterns of paths that are skipped
  */
 public record ImportOptions(
@@ -31,7 +31,7 @@ public record ImportOptions(
         excludes = List.copyOf(excludes);
     }
 
-    /** Everything, for this environment. */
+    /** Returns options that import everything into this environment. */
     public static ImportOptions of(String environment) {
         return new ImportOptions(environment, null, Set.of(), Set.of(), Map.of(), List.of());
     }

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files and settings that an import brings into an environment.
  *
- * @param from the environment it was exported from, for which its secret values are sealed; empty when not known
- * @param files texts to release, by address
- * @param settings by {@code application/file}, as the API takes them; null when the source says nothing about any
- * @param rules settings of the environment itself, as the API takes them; null when the source has none
- * @param skipped what is not imported
- * @param notes what people should know about the rest
+ * @param from the environment that was exported, for which the secret values are encrypted; empty if unknown
+ * @param files the contents to release, by address
+ * @param settings the file settings by {@code application/file}, in the API's form; null if the source has none
+ * @param rules the settings of the environment itself, in the API's form; null if the source has none
+ * @param skipped the files that are not imported
+ * @param notes remarks for the user about the imported files
  * @param origins the path of each file in the source
  * @param refused the files of a running server that cannot be imported
  */
@@ -54,7 +54,7 @@ public record ImportedEnvironment(
                 .anyMatch(each -> path.equals(each.path()) || path.startsWith(each.path() + "/"));
     }
 
-    /** The key of {@link #settings} for a file, which are the same in all clusters. */
+    /** Returns a file's key in {@link #settings}. All overlays of a file share their settings. */
     public static String settingsKey(Coordinate file) {
         return file.application() + "/" + file.file();
     }

@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nacos's export: {@code group/dataId}, the group becoming the application. {@code .metadata.yml} gives each its type,
- * which decides the format whatever the data id ends with; the older {@code .meta.yml} knows no types. Exports of several
- * namespaces lie in a folder each.
+ * Reads a Nacos export, whose paths are {@code group/dataId}. The group becomes the application. {@code .metadata.yml}
+ * has each file's type, which decides the format regardless of the data id's extension. The older {@code .meta.yml} has
+ * no types. An export of several namespaces has one folder for each.
  */
 final class NacosExport implements SourceSystem.Reader {
     private static final Set<String> METADATA = Set.of(".metadata.yml", ".metadata.yaml");
@@ -68,7 +68,7 @@ final class NacosExport implements SourceSystem.Reader {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
-    /** What is said about each file, by its path. */
+    /** Adds the entries of a metadata file to {@code described}, by the path of the file that each describes. */
     private static void describe(String path, byte[] text, Map<String, JsonNode> described) {
         JsonNode said;
         try {
@@ -119,7 +119,7 @@ final class NacosExport implements SourceSystem.Reader {
                         + wanted.name().toLowerCase(Locale.ROOT));
         }
         if (wanted == FileType.TEXT && known != FileType.UNKNOWN && isA(known, text)) {
-            // Nacos also notes this type for whatever a program publishes without one.
+            // Nacos also records this type for anything that a client publishes without a type.
             wanted = known;
             builder.note(path + ": its type is text; by its name and content it is read as "
                     + known.name().toLowerCase(Locale.ROOT));

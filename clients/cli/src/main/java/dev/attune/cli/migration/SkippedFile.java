@@ -1,9 +1,9 @@
 package dev.attune.cli.migration;
 
 /**
- * Something of a source that is not imported.
+ * A file or folder of a source that is not imported.
  *
- * @param path where it is in the source
- * @param reason why, and how to get it all the same where there is a way
+ * @param path its path in the source
+ * @param reason why it is skipped, and how to import it anyway if that is possible
  */
 public record SkippedFile(String path, String reason) {}

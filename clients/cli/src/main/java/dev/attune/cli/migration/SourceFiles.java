@@ -24,18 +24,18 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * The files of a folder or a zip by their paths, which have forward slashes whatever wrote them. What operating systems
- * and version control leave beside people's files is skipped.
+ * The files of a folder or zip file, by path. Paths always use forward slashes. Metadata files of operating systems and
+ * version control are skipped.
  */
 public final class SourceFiles {
-    /** Largest file, in bytes. */
+    /** The maximum file size, in bytes. */
     static final int FILE_BYTES_MAX = Release.TEXT_BYTES_MAX;
 
     private static final int FILES_MAX = 10_000;
     private static final int ENTRIES_MAX = 4 * FILES_MAX;
     private static final long BYTES_MAX = 100 << 20;
 
-    /** Where zips without UTF-8 names come from most often; what it holds of ASCII is the same in every other encoding. */
+    /** The most common encoding of zip entry names other than UTF-8. It is compatible with ASCII. */
     private static final Charset OTHER_NAMES = Charset.forName("GB18030");
 
     private static final Set<String> VERSION_CONTROL = Set.of(".git", ".svn", ".hg");
@@ -93,7 +93,7 @@ public final class SourceFiles {
         return notes;
     }
 
-    /** Reads a source of bounded size; {@link IllegalArgumentException} says what is wrong with it. */
+    /** Reads a folder or zip file. Throws {@link IllegalArgumentException} if it is invalid or too large. */
     public static SourceFiles read(Path path) throws IOException {
         SourceFiles source = named(path.getFileName() == null ? path.toString() : String.valueOf(path.getFileName()));
         if (Files.isDirectory(path)) source.folder(path.toRealPath());
@@ -102,24 +102,24 @@ public final class SourceFiles {
         return source;
     }
 
-    /** What people call it. */
+    /** Returns the name of the source, for messages. */
     String name() {
         return name;
     }
 
-    /** The files, in the order of their paths. */
+    /** Returns the files, sorted by path. */
     SortedMap<String, byte[]> files() {
         return files;
     }
 
-    /** The text of one of its files. */
+    /** Returns the content of a file, which must exist. */
     byte[] text(String path) {
         byte[] text = files.get(path);
         if (text == null) throw new IllegalArgumentException(name + ": there is no file " + path);
         return text;
     }
 
-    /** What was skipped so far. */
+    /** Returns the files that were skipped so far. */
     List<SkippedFile> skipped() {
         return skipped;
     }
@@ -229,7 +229,7 @@ public final class SourceFiles {
         }
     }
 
-    /** Reads a file within bounds, whatever a source says about its size. */
+    /** Reads a file and enforces the size limits, regardless of the size that the source declares. */
     public void add(String path, InputStream in) throws IOException {
         String last = path.substring(path.lastIndexOf('/') + 1);
         if (path.startsWith("__MACOSX/") || path.contains("/__MACOSX/") || last.startsWith("._")) {

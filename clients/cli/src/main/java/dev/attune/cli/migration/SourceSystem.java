@@ -13,7 +13,7 @@ public enum SourceSystem {
     APOLLO,
     /** The export of Nacos's console. */
     NACOS,
-    /** What a Spring Cloud Config server reads. */
+    /** The repository of a Spring Cloud Config server. */
     SPRING;
 
     /** Gives each file of a source its address. */

@@ -4,11 +4,11 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Tells application and profile apart in {@code application-profile}, where both may hold dashes. A config server is asked
- * for both and never needs to; a folder alone leaves it to what else lies there.
+ * Splits a file name {@code application-profile}, in which both parts may contain dashes. A Spring Cloud Config server
+ * gets both in each request. An import has to infer them from the other files in the folder.
  */
 final class SpringNames {
-    /** What every application reads. */
+    /** The name of the files that every application reads. */
     static final String SHARED = "application";
 
     private static final Set<String> USUAL_PROFILES = Set.of(
@@ -43,9 +43,9 @@ final class SpringNames {
     private final Set<String> profiles = new HashSet<>(USUAL_PROFILES);
 
     /**
-     * @param names of all files, without suffixes
-     * @param applications that people say are some
-     * @param profiles that people say are some
+     * @param names the names of all files, without extensions
+     * @param applications the names that the user has declared as applications
+     * @param profiles the names that the user has declared as profiles
      */
     SpringNames(Set<String> names, Set<String> applications, Set<String> profiles) {
         this.names = names;
@@ -56,10 +56,10 @@ final class SpringNames {
     }
 
     /**
-     * What a file's name says.
+     * The parts of a file name.
      *
-     * @param profile empty for all
-     * @param guessed whether the profile is one only because there is a file for the application
+     * @param profile empty for all profiles
+     * @param guessed whether the profile was inferred only from the existence of a file for the application
      */
     record Parts(String application, String profile, boolean guessed) {}
 

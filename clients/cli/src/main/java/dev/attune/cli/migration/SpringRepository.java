@@ -24,12 +24,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a Spring Cloud Config server reads: {@code app.yml}, {@code app-profile.yml}, the same as {@code application.yml}
- * in a folder named like the application, and {@code application.yml} for all. An application's files become its {@code
- * application.yml}; those for all become public files that each of them imports.
+ * Reads the repository of a Spring Cloud Config server: {@code app.yml}, {@code app-profile.yml}, their equivalents
+ * named {@code application.yml} in the application's folder, and a shared {@code application.yml}. An application's
+ * files become its {@code application.yml}. The shared files become public files that every application imports.
  */
 final class SpringRepository implements SourceSystem.Reader {
-    /** Strongest first, as Spring has them. */
+    /** Highest precedence first, as in Spring. */
     private static final List<String> SUFFIXES = List.of("properties", "yml", "yaml", "json");
 
     private static final Pattern PROPERTY_SOURCE = Pattern.compile("(?i).+\\.(properties|ya?ml)");
@@ -183,7 +183,10 @@ final class SpringRepository implements SourceSystem.Reader {
         return folder.substring(folder.lastIndexOf('/') + 1);
     }
 
-    /** Folders of one application each: they hold only files named like it, or {@code application}, and no such folder. */
+    /**
+     * Returns the folders that belong to one application. Such a folder has only files named after it or
+     * {@code application}, and contains no other such folder.
+     */
     private static Set<String> ownFolders(List<Item> items, SpringNames names) {
         Set<String> own = new TreeSet<>();
         items.forEach(each -> own.add(each.folder));
@@ -226,7 +229,7 @@ final class SpringRepository implements SourceSystem.Reader {
                 put(builder, each, home, file, source.text(each.path));
             }
             List<String> imports = items.stream()
-                    .sorted(strongest())
+                    .sorted(byPrecedence())
                     .map(each -> home + "/" + file(profile, each.suffix))
                     .toList();
             found.forEach((application, files) -> {
@@ -245,17 +248,18 @@ final class SpringRepository implements SourceSystem.Reader {
                     + " with --application.");
         });
         found.forEach((application, profiles) -> profiles.forEach((profile, items) -> {
-            List<Item> ordered = items.stream().sorted(strongest()).toList();
+            List<Item> ordered = items.stream().sorted(byPrecedence()).toList();
             List<String> imports = shared.getOrDefault(profile, List.of()).stream()
-                    .sorted(strongest())
+                    .sorted(byPrecedence())
                     .map(each -> home + "/" + file(profile, each.suffix))
                     .toList();
             for (Item each : ordered) {
                 byte[] text = source.text(each.path);
                 String file = file(profile, each.suffix);
-                // Behind the weakest, so that no shared key hides one of the application.
-                boolean weakest = each.equals(ordered.get(ordered.size() - 1));
-                if (weakest && !imports.isEmpty()) text = ImportLine.before(file, text, imports);
+                // The file with the lowest precedence gets the imports, so that no shared key overrides one of the
+                // application.
+                boolean lowestPrecedence = each.equals(ordered.get(ordered.size() - 1));
+                if (lowestPrecedence && !imports.isEmpty()) text = ImportLine.before(file, text, imports);
                 put(builder, each, builder.named(application), file, text);
             }
         }));
@@ -283,7 +287,7 @@ final class SpringRepository implements SourceSystem.Reader {
         return new EnvironmentBuilder.Place(application, Coordinate.DEFAULT_CLUSTER, file);
     }
 
-    private static Comparator<Item> strongest() {
+    private static Comparator<Item> byPrecedence() {
         return Comparator.comparingInt(each -> SUFFIXES.indexOf(each.suffix.toLowerCase(Locale.ROOT)));
     }
 

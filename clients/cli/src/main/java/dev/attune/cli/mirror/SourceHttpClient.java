@@ -3,7 +3,7 @@ package dev.attune.cli.mirror;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.cli.api.AnswerBody;
+import dev.attune.cli.api.TimedResponseBody;
 import dev.attune.cli.output.CliJson;
 import dev.attune.model.text.UrlCredentials;
 import java.io.IOException;
@@ -93,7 +93,7 @@ final class SourceHttpClient {
 
     private Response sendOnce(HttpRequest request, String url) throws IOException, InterruptedException {
         try {
-            HttpResponse<InputStream> response = http.send(request, AnswerBody.silentAtMost(TIMEOUT));
+            HttpResponse<InputStream> response = http.send(request, TimedResponseBody.withReadTimeout(TIMEOUT));
             try (InputStream in = response.body()) {
                 byte[] body = in.readNBytes(BODY_BYTES_MAX);
                 if (in.read() >= 0) throw new IOException("the response exceeds " + BODY_BYTES_MAX + " bytes");

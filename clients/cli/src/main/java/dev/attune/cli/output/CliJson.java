@@ -12,7 +12,7 @@ import dev.attune.model.ErrorCode;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** JSON in and out. What it writes cannot drive a terminal and still parses to the same values. */
+/** Parses and writes JSON. The output escapes terminal control characters, and still parses to the same values. */
 public final class CliJson {
     private static final ObjectMapper MAPPER = new ObjectMapper()
             .setAnnotationIntrospector(new AbsentFieldDefaults())
@@ -61,12 +61,12 @@ public final class CliJson {
         return MAPPER.valueToTree(value);
     }
 
-    /** One line. */
+    /** Returns the JSON on one line. */
     public static String line(JsonNode node) {
         return write(node, false);
     }
 
-    /** Indented, for a whole answer. */
+    /** Returns the JSON with indentation. */
     public static String pretty(JsonNode node) {
         return write(node, true);
     }
@@ -80,7 +80,7 @@ public final class CliJson {
         }
     }
 
-    /** JSON asks to escape only characters below space; the other controls occur only in strings, so escape them there. */
+    /** Escapes the control characters that JSON allows unescaped. They can occur only inside strings. */
     private static String escapeControls(String json) {
         if (SafeText.of(json).equals(json)) return json;
         var escaped = new StringBuilder(json.length());

@@ -1,6 +1,6 @@
 package dev.attune.cli.output;
 
-/** For whom a command prints. */
+/** The output formats of a command. */
 public enum OutputFormat {
     /** Tables for people. */
     table,

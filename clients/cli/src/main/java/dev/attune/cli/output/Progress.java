@@ -2,7 +2,7 @@ package dev.attune.cli.output;
 
 import java.util.concurrent.TimeUnit;
 
-/** A line on the error stream that says how far long work is; silent when nobody looks. Used by one thread. */
+/** A progress line on standard error, which is drawn only on an interactive terminal. Not thread-safe. */
 public final class Progress implements AutoCloseable {
     private static final long REDRAW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -18,7 +18,7 @@ public final class Progress implements AutoCloseable {
         this.total = total;
     }
 
-    /** Says that {@code done} units are done. */
+    /** Reports that {@code done} units are complete. */
     public void at(long done) {
         if (!terminal.interactive() || System.nanoTime() - drawnNanos < REDRAW_NANOS) return;
         drawnNanos = System.nanoTime();

@@ -1,15 +1,15 @@
 package dev.attune.cli.output;
 
 /**
- * Text that cannot drive a terminal. Values and names come from others; an escape sequence in them could retitle the
- * window, move the cursor over what was printed before or make some terminals answer with input.
+ * Removes terminal control characters from text. Values and names are untrusted: an escape sequence in them could
+ * change the window title, overwrite earlier output, or make some terminals inject input.
  */
 public final class SafeText {
     private SafeText() {}
 
     /**
-     * {@code text} with every control character but tab and newline, and the invisible characters that reorder text,
-     * replaced by U+FFFD. Carriage return is kept only before a newline.
+     * Replaces control characters other than tab and newline, and bidirectional formatting characters, with U+FFFD. A
+     * carriage return is kept only before a newline.
      */
     public static String of(String text) {
         int clean = 0;
@@ -20,7 +20,7 @@ public final class SafeText {
         return safe.toString();
     }
 
-    /** As {@link #of}, for one cell of a table: newlines and tabs become visible too. */
+    /** Like {@link #of}, but for a table cell: it also makes newlines and tabs visible. */
     public static String line(String text) {
         return of(text.replace("\r\n", "\n").replace("\n", "\\n").replace("\t", "\\t"));
     }

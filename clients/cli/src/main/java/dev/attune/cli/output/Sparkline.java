@@ -1,12 +1,12 @@
 package dev.attune.cli.output;
 
-/** A row of numbers as a line of small bars between its least and its greatest; what is missing is a dot. */
+/** Draws numbers as a line of small bars, scaled between their minimum and maximum. A missing value is a dot. */
 public final class Sparkline {
     private static final String BARS = "▁▂▃▄▅▆▇█";
 
     private Sparkline() {}
 
-    /** One character for each number; not a number for what is missing. */
+    /** Returns one character for each value. NaN marks a missing value. */
     public static String of(double[] values) {
         double least = Double.POSITIVE_INFINITY;
         double greatest = Double.NEGATIVE_INFINITY;

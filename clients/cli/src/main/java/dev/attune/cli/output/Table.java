@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** Columns of text under headings, as wide as their content; the last one is not padded. */
+/** A text table with headings. Columns are as wide as their content, and the last one is not padded. */
 public final class Table {
     private static final String GAP = "  ";
     private static final int COLUMN_MIN = 8;
@@ -18,7 +18,7 @@ public final class Table {
         rows.add(headings);
     }
 
-    /** An empty table with these headings. */
+    /** Creates an empty table with these headings. */
     public static Table of(String... headings) {
         return new Table(List.of(headings));
     }
@@ -47,12 +47,12 @@ public final class Table {
         return rows.size() == 1;
     }
 
-    /** The table as lines, each ended by a newline. */
+    /** Formats the table. Each line ends with a newline. */
     public String text() {
         return text(Integer.MAX_VALUE);
     }
 
-    /** The same in lines of at most this many characters where that is possible: long cells go on below themselves. */
+    /** Formats the table, and wraps long cells so that lines have at most {@code lineMax} characters where possible. */
     public String text(int lineMax) {
         int[] widths = widths(lineMax);
         var text = new StringBuilder();
@@ -78,7 +78,7 @@ public final class Table {
         return text.toString();
     }
 
-    /** As wide as the widest cells; the widest columns give way when that is too much. */
+    /** Returns the column widths that fit the widest cells. If the line is too long, the widest columns shrink. */
     private int[] widths(int lineMax) {
         int columns = rows.get(0).size();
         var widths = new int[columns];
@@ -94,7 +94,9 @@ public final class Table {
         return widths;
     }
 
-    /** Where the first line of a cell ends: behind its last space, slash, comma or dot, else where it is full. */
+    /**
+     * Returns where to wrap a cell: after the last space, slash, comma or dot that fits, or else at the column width.
+     */
     private static int end(String cell, int width) {
         if (width(cell) <= width) return cell.length();
         int full = cell.offsetByCodePoints(0, width);

@@ -7,23 +7,24 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Where a command reads and writes: answers on {@code out}, everything about them on {@code err}.
+ * The streams of a command. Results go to {@code out}, and messages and progress go to {@code err}.
  *
- * @param interactive a person looks at {@code err}, so progress is worth drawing
+ * @param interactive whether the output goes to a terminal, so that progress is drawn
  */
 public record Terminal(InputStream in, PrintStream out, PrintStream err, boolean interactive) {
-    /** This process's own streams, in UTF-8. */
+    /** Returns the standard streams of this process, in UTF-8. */
     public static Terminal system() {
         return new Terminal(
                 System.in,
                 new PrintStream(
                         new java.io.FileOutputStream(java.io.FileDescriptor.out), false, StandardCharsets.UTF_8),
                 new PrintStream(new java.io.FileOutputStream(java.io.FileDescriptor.err), true, StandardCharsets.UTF_8),
-                // The launcher knows; System.console() also asks about standard input, which may be a file.
+                // Set by the launcher. System.console() also requires a terminal on standard input, which may be a
+                // file.
                 Boolean.getBoolean("attune.interactive"));
     }
 
-    /** Prints text of others without its control characters, then a newline. */
+    /** Prints untrusted text without its control characters, followed by a newline. */
     public void print(String text) {
         out.println(SafeText.of(text));
         out.flush();
@@ -43,7 +44,7 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, boolean
         return answer.toString().strip().matches("(?i)y(es)?");
     }
 
-    /** A progress line for work of {@code total} units; {@code total} is 0 when it is not known. */
+    /** Creates a progress line for {@code total} units of work; 0 if the total is unknown. */
     public Progress progress(String what, long total) {
         return new Progress(this, what, total);
     }

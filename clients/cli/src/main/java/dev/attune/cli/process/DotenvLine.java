@@ -1,13 +1,13 @@
 package dev.attune.cli.process;
 
 /**
- * One variable in a {@code .env} file. Single quotes keep everything, so that a dollar stays a dollar whoever reads the
- * file. Only a value that holds such a quote itself gets double ones.
+ * Formats one variable of a {@code .env} file. Values are single-quoted, so that no parser expands a dollar sign. Only
+ * a value that contains a single quote is double-quoted.
  */
 public final class DotenvLine {
     private DotenvLine() {}
 
-    /** The line, ended by a newline; a value of several lines takes as many. */
+    /** Returns the line, with a final newline. A multi-line value spans several lines. */
     public static String of(String name, String value) {
         if (value.indexOf('\'') < 0) return name + "='" + value + "'\n";
         String escaped = value.replace("\\", "\\\\")
@@ -19,8 +19,8 @@ public final class DotenvLine {
         return name + "=\"" + escaped + "\"\n";
     }
 
-    /** Whether readers of {@code .env} files agree on what {@link #of} writes for this value. */
-    public static boolean isClear(String value) {
+    /** Returns whether all {@code .env} parsers read the same value from the output of {@link #of}. */
+    public static boolean isPortable(String value) {
         if (value.indexOf('\'') < 0) return !value.endsWith("\\") && !value.contains("\\\\");
         return value.chars().noneMatch(each -> "\\\"$`\n\r".indexOf(each) >= 0);
     }

@@ -112,7 +112,7 @@ public final class SupervisedProcess {
         while (closed) wait();
     }
 
-    /** Leaves the processes running that the program has left behind. */
+    /** Stops tracking the program, so that any processes that it has left behind keep running. */
     public void release() {
         group = null;
     }

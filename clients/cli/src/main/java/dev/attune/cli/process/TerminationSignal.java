@@ -5,13 +5,13 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 
 /**
- * SIGTERM as the normal end of commands that run until they are stopped: service managers take any other exit code than 0
- * for a failure.
+ * Treats SIGTERM as the normal end of commands that run until they are stopped, because service managers treat any exit
+ * code other than 0 as a failure.
  */
 public final class TerminationSignal {
     private TerminationSignal() {}
 
-    /** From now on SIGTERM ends the process with 0; what has to be closed is closed by the JVM's shutdown hooks. */
+    /** Makes SIGTERM exit the process with code 0 from now on. The JVM's shutdown hooks close the resources. */
     public static void accept(Terminal terminal) {
         handle("TERM", () -> {
             terminal.say("attune: stopped by SIGTERM");
@@ -26,7 +26,7 @@ public final class TerminationSignal {
             return null;
         };
         try {
-            // By name, as the compiler warns of the class whatever it is used for.
+            // Use reflection, because the compiler warns about any direct use of this class.
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> listener = Class.forName("sun.misc.SignalHandler");
             Object proxy = Proxy.newProxyInstance(listener.getClassLoader(), new Class<?>[] {listener}, handler);

@@ -8,17 +8,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Environment variables for configuration keys. A name keeps letters, digits and underscores, every other character
- * becomes an underscore, a leading digit gets one before it, and all is upper case: {@code db.max-size} is {@code
- * DB_MAX_SIZE}. What is in a list has two names, since frameworks differ there: {@code db.pool[0].max-size} is {@code
- * DB_POOL_0_MAXSIZE}, which Spring finds, and {@code DB_POOL_0__MAX_SIZE}, which MicroProfile finds.
+ * Maps config keys to environment variables. A name keeps letters, digits and underscores, and is converted to upper
+ * case. Every other character becomes an underscore, and a leading digit is prefixed with one: {@code db.max-size}
+ * becomes {@code DB_MAX_SIZE}. A key inside a list gets two names, because frameworks differ:
+ * {@code db.pool[0].max-size} becomes {@code DB_POOL_0_MAXSIZE} for Spring and {@code DB_POOL_0__MAX_SIZE} for
+ * MicroProfile.
  */
 public final class VariableNames {
     private static final Pattern INDEX = Pattern.compile("\\[([0-9]+)]");
 
     private VariableNames() {}
 
-    /** The variable for one key. */
+    /** Returns the variable name for a key. */
     public static String of(String key) {
         var name = new StringBuilder(key.length() + 1);
         for (int i = 0; i < key.length(); i++) {
@@ -30,14 +31,14 @@ public final class VariableNames {
         return name.toString().toUpperCase(Locale.ROOT);
     }
 
-    /** The variable by which Spring finds an element of a list, or what is in it: without dashes, one underscore a step. */
+    /** Returns Spring's variable name for a key inside a list: without dashes, and with one underscore per level. */
     static String ofListElement(String key) {
         return of(INDEX.matcher(key).replaceAll(".$1").replace("-", ""));
     }
 
     /**
-     * The variables for all keys, in their order; {@code prefix} comes before each name. When two keys make the same
-     * name the later one wins. A value with a NUL cannot be in an environment and is refused.
+     * Returns the variables for all keys in order, with {@code prefix} before each name. If two keys map to the same
+     * name, the later one wins. A value with a NUL character is refused, because an environment cannot contain it.
      */
     public static Map<String, String> of(Map<String, String> keys, String prefix) {
         Set<String> taken = new HashSet<>();

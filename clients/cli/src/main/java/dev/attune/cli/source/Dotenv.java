@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Reads {@code .env} files: {@code NAME=value} lines, an {@code export} before them, {@code #} comments, single quotes
- * that keep everything, double quotes with backslash escapes; quoted values may span lines, and what stands right behind
- * a quote belongs to the value, as in a shell. Nothing is expanded.
+ * Parses {@code .env} files: {@code NAME=value} lines with an optional {@code export}, {@code #} comments, literal
+ * single quotes, and double quotes with backslash escapes. Quoted values may span lines. As in a shell, text directly
+ * after a quote belongs to the value. Nothing is expanded.
  */
 final class Dotenv {
     private final String text;
@@ -71,7 +71,7 @@ final class Dotenv {
         return text.substring(start, end).split("[ \t]#", 2)[0].strip();
     }
 
-    /** Quoted and bare pieces up to the first blank; behind it only a comment may stand. */
+    /** Reads quoted and unquoted parts up to the first blank. Only a comment may follow. */
     private String pieces() {
         var value = new StringBuilder();
         while (at < text.length() && " \t\n".indexOf(text.charAt(at)) < 0) {

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The kinds of text that keys can be read from. */
+/** The formats that keys can be read from. */
 public enum KeyValueSource {
     /** Lines {@code NAME=value}, with {@code export} before them, comments and quotes as shells have them. */
     DOTENV,
@@ -19,7 +19,7 @@ public enum KeyValueSource {
     /** JSON, flattened as YAML is. */
     JSON;
 
-    /** The kind that a file's name tells. */
+    /** Returns the format that a file name indicates. */
     public static KeyValueSource ofName(String fileName) {
         String name = fileName.toLowerCase(Locale.ROOT);
         if (name.endsWith(".yaml") || name.endsWith(".yml")) return YAML;
@@ -29,10 +29,10 @@ public enum KeyValueSource {
     }
 
     /**
-     * The keys in {@code text}, in its order.
+     * Returns the keys in {@code text}, in order.
      *
-     * @throws IllegalArgumentException saying what is wrong, also when some of the text is for certain profiles only,
-     *     which keys alone cannot say
+     * @throws IllegalArgumentException if the text is invalid, or has a profile-specific document, which flat keys
+     *     cannot express
      */
     public Map<String, String> read(String text) {
         if (this == DOTENV) return Dotenv.parse(text);
@@ -50,7 +50,7 @@ public enum KeyValueSource {
         return this == DOTENV ? Dotenv.parse(text, true) : read(text);
     }
 
-    /** Refuses a text that is not of this kind, as {@link #read} does, but takes one for certain profiles. */
+    /** Validates the text like {@link #read}, but accepts profile-specific documents. */
     public void check(String text) {
         if (this == DOTENV) Dotenv.parse(text);
         else document(text, true);
@@ -70,7 +70,7 @@ public enum KeyValueSource {
         }
     }
 
-    /** The variables of an environment whose names start with {@code prefix}, without it, in name order. */
+    /** Returns the variables whose names start with {@code prefix}, without the prefix and sorted by name. */
     public static Map<String, String> environment(Map<String, String> environment, String prefix) {
         var keys = new TreeMap<String, String>();
         environment.forEach((name, value) -> {

@@ -4,14 +4,15 @@ import dev.attune.cli.output.CliJson;
 import java.util.Locale;
 import java.util.Map;
 
-/** Writes keys as the text of a file whose name tells its format. */
+/** Writes keys as the content of a file, in the format that its name indicates. */
 public final class KeyValueTarget {
     private KeyValueTarget() {}
 
     /**
-     * The text; keys stay flat, in their order. Refuses a name whose format has no keys.
+     * Returns the content, with flat keys in their order. Refuses a file name whose format has no keys.
      *
-     * @param fileName its suffix decides: none or {@code .properties}, {@code .yaml}, {@code .yml}, {@code .json}
+     * @param fileName its extension selects the format: none or {@code .properties}, {@code .yaml}, {@code .yml},
+     *     {@code .json}
      */
     public static String write(Map<String, String> keys, String fileName) {
         String name = fileName.toLowerCase(Locale.ROOT);
@@ -22,7 +23,7 @@ public final class KeyValueTarget {
         }
         var text = new StringBuilder();
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {
-            // A JSON string is a YAML string, whatever it holds.
+            // Every JSON string is also a valid YAML string.
             keys.forEach((key, value) ->
                     text.append(quoted(key)).append(": ").append(quoted(value)).append('\n'));
             return text.length() == 0 ? "{}\n" : text.toString();
@@ -55,7 +56,7 @@ public final class KeyValueTarget {
                 case ' ' -> escaped.append(key || i == 0 ? "\\ " : " ");
                 case '=', ':' -> escaped.append(key ? "\\" : "").append(c);
                 case '#', '!' -> escaped.append(i == 0 ? "\\" : "").append(c);
-                // As they are, these would pass for signs of another encoding.
+                // Unescaped, these characters would be taken for signs of another encoding.
                 case '\0' -> escaped.append("\\u0000");
                 case '\uFEFF' -> escaped.append("\\uFEFF");
                 default -> escaped.append(c);

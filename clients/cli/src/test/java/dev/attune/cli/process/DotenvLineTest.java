@@ -15,9 +15,9 @@ final class DotenvLineTest {
     void value_isInSingleQuotes_unlessItHoldsOne() {
         assertThat(DotenvLine.of("A", "pa$$ \"word\"")).isEqualTo("A='pa$$ \"word\"'\n");
         assertThat(DotenvLine.of("A", "it's")).isEqualTo("A=\"it's\"\n");
-        assertThat(DotenvLine.isClear("it's")).isTrue();
-        assertThat(DotenvLine.isClear("it's $5")).isFalse();
-        assertThat(DotenvLine.isClear("C:\\")).isFalse();
+        assertThat(DotenvLine.isPortable("it's")).isTrue();
+        assertThat(DotenvLine.isPortable("it's $5")).isFalse();
+        assertThat(DotenvLine.isPortable("C:\\")).isFalse();
     }
 
     @Property(seed = "4711")

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say what a user or a token may do. */
+/** The options that set the permissions of a user or a token. */
 final class AccessOptions {
     enum Role {
         reader,

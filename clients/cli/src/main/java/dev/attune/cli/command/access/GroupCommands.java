@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Named sets of grants. */
+/** The {@code group} commands. A group is a named set of grants. */
 public final class GroupCommands {
     static final String VERBS =
             "OVERLAY/FILE names the files of one overlay. VERBS are read, read-secret, report, edit, release, approve, rollback, admin, emergency and observe.";
@@ -44,7 +44,7 @@ public final class GroupCommands {
         return group;
     }
 
-    /** Grants as {@code ENV/APP/FILE:verb,verb}. */
+    /** Parses grants written as {@code ENV/APP/FILE:verb,verb}. */
     static List<GrantRequest> grants(List<String> texts) {
         List<GrantRequest> grants = new ArrayList<>();
         for (String text : texts) {

@@ -10,7 +10,7 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.Connection;
 import dev.attune.cli.api.ConnectionSettings;
-import dev.attune.cli.api.LoginReturn;
+import dev.attune.cli.api.LoginRedirectListener;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.TimeFormatter;
@@ -65,7 +65,7 @@ public final class LoginCommands {
 
         @Override
         public Integer call() throws IOException {
-            // Without the token of an earlier login, which would be refused once it has ended.
+            // Omit the token of an earlier login, which would be refused if it has expired.
             ApiClient client = client(context, null);
             ApiResponse<LoginResponse> response = logIn(client);
             LoginResponse login = response.body();
@@ -109,14 +109,14 @@ public final class LoginCommands {
         }
 
         private ApiResponse<LoginResponse> logInAtProvider(ApiClient client) throws IOException {
-            try (LoginReturn back = new LoginReturn(port)) {
+            try (LoginRedirectListener redirect = new LoginRedirectListener(port)) {
                 LoginStart begun = client.get(
-                                BASE.resolve("begin").query("redirectUri", back.address()), LoginStart.class)
+                                BASE.resolve("begin").query("redirectUri", redirect.address()), LoginStart.class)
                         .body();
-                back.expect(begun.state());
+                redirect.expect(begun.state());
                 context.terminal().say("Open this link in your browser:");
                 context.terminal().say(begun.url());
-                var body = new LoginRequest(back.address(), back.code(), begun.verifier());
+                var body = new LoginRequest(redirect.address(), redirect.code(), begun.verifier());
                 return client.call(ApiRequest.json("POST", BASE, body), LoginResponse.class);
             }
         }
@@ -141,7 +141,7 @@ public final class LoginCommands {
                 try {
                     client(context, Files.readString(file).strip()).call(ApiRequest.of("DELETE", BASE));
                 } catch (AttuneException e) {
-                    // One that has ended by itself needs only to be forgotten.
+                    // An expired token only needs to be deleted locally.
                     if (e.code() != ErrorCode.UNAUTHENTICATED) throw e;
                 }
                 Files.delete(file);

@@ -11,7 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The keys that secret values are sealed with. */
+/** The commands for the keys that encrypt secret values. */
 public final class SecretCommands {
     private SecretCommands() {}
 

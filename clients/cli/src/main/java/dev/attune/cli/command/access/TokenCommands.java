@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Who may talk to the server. */
+/** The {@code token} commands. */
 public final class TokenCommands {
     private static final ApiPath BASE = ApiPath.of("tokens");
 
@@ -87,7 +87,7 @@ public final class TokenCommands {
                     apolloKey);
             Path target = file == null ? null : context.workingDirectory().resolve(file);
             if (target != null) {
-                // Made before the token is, so that a file that cannot be written costs no token.
+                // Create the file first, so that no token is issued if the file cannot be written.
                 Files.createFile(
                         target, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }

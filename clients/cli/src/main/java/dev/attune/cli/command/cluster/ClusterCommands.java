@@ -39,7 +39,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands of operators. */
+/** The {@code cluster} commands. */
 public final class ClusterCommands {
     private static final ApiPath BASE = ApiPath.of("cluster");
     private static final int COPY_BYTES = 64 * 1024;
@@ -163,7 +163,7 @@ public final class ClusterCommands {
         }
     }
 
-    /** A command about one member, done by one POST or DELETE. */
+    /** A command that sends one POST or DELETE request for a member. */
     abstract static class OnMember extends BaseCommand {
         @Parameters(index = "0", paramLabel = "MEMBER", description = "The ID of the member.")
         String id = "";
@@ -278,7 +278,8 @@ public final class ClusterCommands {
             Path target = context.workingDirectory().resolve(file);
             Path folder = target.toAbsolutePath().getParent();
             if (folder == null) throw new IllegalArgumentException("file: " + file + " (expected: a file name)");
-            // Holds every value there is, so nobody else may read it; renamed when complete, so never half a copy.
+            // A backup contains all values, so only its owner may read it. It is renamed when complete, so that no
+            // partial backup is left.
             Path part = Files.createTempFile(
                     folder,
                     ".attune-snapshot",

@@ -8,7 +8,7 @@ import dev.attune.cli.api.Connection;
 import dev.attune.cli.command.support.BaseCommand;
 import picocli.CommandLine.Command;
 
-/** Prints where the console is, with a code instead of the token, as addresses end up in histories. */
+/** Prints a login link for the console. It has a one-time code instead of the token, since URLs end up in histories. */
 @Command(
         description = {
             "Print a link that opens the web console.",
@@ -20,7 +20,7 @@ public final class ConsoleCommand extends BaseCommand {
         Connection connection = context.connection();
         var link = new ApiClient(connection)
                 .call(ApiRequest.of("POST", ApiPath.of("session", "links")), SessionLink.class);
-        // After the # nothing is sent to any server or written into its log.
+        // Browsers do not send the fragment, so the code appears in no server log.
         String url = connection.endpoints().get(0).toString().replaceFirst("/*$", "") + "/console/#code="
                 + link.body().code();
         context.answer(link.without("code").put("url", url), () -> url);

@@ -67,7 +67,7 @@ final class DoctorCommand extends BaseCommand {
         }
     }
 
-    /** None where they cannot be read: that takes an administrator and a leader. */
+    /** Returns no tokens if they cannot be listed, which needs an administrator and a leader. */
     private static List<TokenInfo> tokens(ApiClient client, List<MemberReport> members) {
         if (members.stream()
                 .noneMatch(each -> each.info().leader() && each.replica().version() != null)) return List.of();

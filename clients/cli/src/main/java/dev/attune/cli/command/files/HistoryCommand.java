@@ -51,7 +51,7 @@ public final class HistoryCommand extends BaseCommand {
         return 0;
     }
 
-    /** Who has it: everybody, the instances of a gray rule, or nobody. */
+    /** Returns whether a release is current or serves a canary (gray) rule, or else how it ended. */
     private static String state(ReleaseList.Entry entry, @Nullable Long current) {
         if (current != null && entry.info().release() == current) return "current";
         if (entry.rule() != null) return "canary " + entry.rule();

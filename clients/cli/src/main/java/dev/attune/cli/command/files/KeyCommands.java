@@ -34,7 +34,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Single keys of files. */
+/** The commands that change single keys of a file. */
 public final class KeyCommands {
     private KeyCommands() {}
 

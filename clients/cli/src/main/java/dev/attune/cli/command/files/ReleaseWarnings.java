@@ -23,10 +23,10 @@ import java.util.concurrent.TimeUnit;
  * Warns of what may be wrong with a release that was made: placeholders without a value, and instances that reject it.
  */
 final class ReleaseWarnings {
-    /** How long connected instances have to answer. */
-    private static final long PATIENCE_MILLIS = 2_000;
+    /** How long to wait for the reports of connected instances. */
+    private static final long REPORT_TIMEOUT_MILLIS = 2_000;
 
-    // After a vote, only reports that are on their way are missing.
+    // After a vote, only the reports that are in flight are missing.
     private static final long AFTER_VOTE_MILLIS = 500;
     private static final long PAUSE_MILLIS = 100;
 
@@ -105,12 +105,13 @@ final class ReleaseWarnings {
         return lines;
     }
 
-    /** What the instances made of it, once all have decided or the time is over. */
+    /** Polls the outcome of a release until all instances have applied or rejected it, or the timeout has passed. */
     private static OutcomeResponse decided(ApiClient client, Coordinate file, long release)
             throws InterruptedException {
         ApiPath path = ApiPath.file(file).resolve("outcome").query("release", release);
         long end = System.nanoTime()
-                + TimeUnit.MILLISECONDS.toNanos(client.delivery().isPresent() ? AFTER_VOTE_MILLIS : PATIENCE_MILLIS);
+                + TimeUnit.MILLISECONDS.toNanos(
+                        client.delivery().isPresent() ? AFTER_VOTE_MILLIS : REPORT_TIMEOUT_MILLIS);
         try {
             while (true) {
                 OutcomeResponse outcome =
@@ -120,7 +121,7 @@ final class ReleaseWarnings {
                 Thread.sleep(PAUSE_MILLIS);
             }
         } catch (AttuneException e) {
-            // The release is made; an older node, or a token that may not read, leaves it at that.
+            // The release has succeeded. The node may be older, or the token may not read the outcome.
             return new OutcomeResponse(release, 0, 0, 0, List.of(), 0, List.of(), null, null);
         }
     }

@@ -116,7 +116,7 @@ public final class EnvCommand extends BaseCommand {
                 text.append(value.replace("'", "'\\''")).append("'\n");
             } else {
                 text.append(DotenvLine.of(name, value));
-                if (!DotenvLine.isClear(value)) unclear.add(name);
+                if (!DotenvLine.isPortable(value)) unclear.add(name);
             }
         });
         // As comments, so that no program takes a mask for the value. They come last, because an unquoted $(...) joins

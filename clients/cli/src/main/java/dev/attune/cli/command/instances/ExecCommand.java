@@ -96,10 +96,10 @@ public final class ExecCommand extends BaseCommand {
     List<String> command = new ArrayList<>();
 
     /**
-     * The arguments with {@code exec ENV/APP} written as options, so that others may follow it: all that comes after the
-     * first plain word belongs to the program.
+     * Rewrites {@code exec ENV/APP} as {@code --env} and {@code --app}, so that other options can follow it. Everything
+     * after the first positional argument belongs to the program.
      */
-    public static String[] named(String[] arguments) {
+    public static String[] expandAddress(String[] arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         int place = all.indexOf("exec") + 1;
         int end = all.contains("--") ? all.indexOf("--") : all.size();

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Who is connected, what a change would touch, and what nobody reads. */
+/** The commands that list connected instances, the impact of a change, and unused keys. */
 public final class InstanceCommands {
     private InstanceCommands() {}
 

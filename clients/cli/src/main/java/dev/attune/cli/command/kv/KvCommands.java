@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Raw keys. */
+/** The commands for raw keys. */
 public final class KvCommands {
     private static final ApiPath BASE = ApiPath.of("kv");
 
@@ -44,7 +44,7 @@ public final class KvCommands {
         return BASE.resolve(key);
     }
 
-    /** Bytes of the API as people read them: text, or Base64 with a mark. */
+    /** Formats bytes from the API as text, or else as Base64 with the prefix {@code base64:}. */
     static String show(@Nullable String text, @Nullable String base64) {
         if (text != null) return text;
         return base64 == null ? "" : "base64:" + base64;

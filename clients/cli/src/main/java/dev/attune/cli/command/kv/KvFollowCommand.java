@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Brings a file, with its releases and rollbacks, to programs that know only keys. */
+/** Syncs a file, including its rollbacks, to a raw key for clients that read only raw keys. */
 @Command(
         description = {
             "Sync a file's content to a raw key, for clients of etcd and Consul.",
@@ -69,8 +69,9 @@ final class KvFollowCommand extends BaseCommand {
     }
 
     /**
-     * Copies what everybody gets, not what this process gets: as a canary it would hand a release to all readers of the key. The key is
-     * read first and compared, so that of two such commands neither writes an older text over a newer one.
+     * Copies the current release, and not the one that this process receives: that could be a canary release, which
+     * would then reach all readers of the key. The write is a compare-and-set, so that two such commands cannot
+     * overwrite newer content with older content.
      */
     private void copy(AttuneClient client, Coordinate file) {
         BlockingKv keys = client.kv().blocking();

@@ -34,7 +34,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Another release for some instances. */
+/** The {@code canary} commands, which give some instances a different release. */
 public final class CanaryCommands {
     private CanaryCommands() {}
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Brings releases to the instances by a rollout. */
+/** The {@code release} command, which delivers releases by a rollout. */
 @Command(
         description = {
             "Release files in an all-or-nothing or staged rollout.",

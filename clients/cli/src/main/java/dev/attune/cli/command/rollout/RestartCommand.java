@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Works through the pending restarts of an application. */
+/** The {@code restart} command, which performs the pending restarts of an application. */
 @Command(
         description = {
             "Restart the instances that wait for a restart, one at a time.",

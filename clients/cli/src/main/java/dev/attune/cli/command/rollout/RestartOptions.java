@@ -9,7 +9,7 @@ import dev.attune.model.config.InstanceSpec;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The pace of restarts. */
+/** The options that set the pace of restarts. */
 final class RestartOptions {
     @Option(
             names = "--restart-batch",

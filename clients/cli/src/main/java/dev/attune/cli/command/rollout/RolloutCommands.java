@@ -50,8 +50,8 @@ public final class RolloutCommands {
         return ApiPath.environment(environment).resolve("rollouts");
     }
 
-    /** Which rollout. */
-    static final class Which {
+    /** The arguments that identify a rollout. */
+    static final class RolloutArguments {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
 
@@ -96,7 +96,7 @@ public final class RolloutCommands {
     @Command(description = "Show a rollout and the state of each instance.")
     static final class Show extends BaseCommand {
         @CommandLine.Mixin
-        Which which = new Which();
+        RolloutArguments which = new RolloutArguments();
 
         @Option(
                 names = "--state",
@@ -159,7 +159,7 @@ public final class RolloutCommands {
             })
     static final class Watch extends BaseCommand {
         @CommandLine.Mixin
-        Which which = new Which();
+        RolloutArguments which = new RolloutArguments();
 
         @Override
         public Integer call() throws InterruptedException {
@@ -171,7 +171,7 @@ public final class RolloutCommands {
         private final String word;
 
         @CommandLine.Mixin
-        Which which = new Which();
+        RolloutArguments which = new RolloutArguments();
 
         @Mixin
         MessageOption message = new MessageOption();

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How a rollout is to go, and whether to follow it. */
+/** The options that configure a rollout, and whether to wait for it. */
 final class RolloutOptions {
-    /** The ways to release. */
+    /** The release strategies. */
     enum Strategy {
         checked,
         atomic,
@@ -33,7 +33,7 @@ final class RolloutOptions {
         policy
     }
 
-    /** What follows when a stage cannot be judged in time. */
+    /** The action when the metric checks of a stage are inconclusive at its deadline. */
     enum Inconclusive {
         hold,
         revert
@@ -136,7 +136,7 @@ final class RolloutOptions {
         return wait || strategy == Strategy.checked;
     }
 
-    /** Whether an option is given that needs a rollout. */
+    /** Returns whether an option is given that needs a rollout. */
     boolean given() {
         return strategy != null
                 || restart != null
@@ -205,7 +205,7 @@ final class RolloutOptions {
         return CliJson.line(text);
     }
 
-    /** Tells what was started, or follows it; returns what the command ends with. */
+    /** Prints the started rollout, or waits for it. Returns the exit code. */
     int started(CommandContext context, ApiClient client, String environment, ApiResponse<RolloutInfo> started)
             throws InterruptedException {
         long number = started.body().number();

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * Follows one rollout to its end: drawn in place for a person, a line for each change otherwise, JSON lines for
- * programs.
+ * Watches a rollout until it ends. It redraws the status on a terminal, and otherwise prints a line of text or JSON for
+ * each change.
  */
 final class RolloutView {
     private static final long RETRY_MILLIS = 150;
@@ -38,14 +38,14 @@ final class RolloutView {
     private int drawn;
     private String last = "";
 
-    /** @param lines whether programs are shown every change, not only the end */
+    /** @param lines whether JSON output has a line for every change, instead of only the final state */
     RolloutView(CommandContext context, ApiPath path, boolean lines) {
         this.context = context;
         this.path = path;
         this.lines = lines;
     }
 
-    /** Waits for the end; returns what the command ends with. */
+    /** Waits until the rollout ends, and returns the exit code. */
     int follow(ApiClient client) throws InterruptedException {
         long silentSince = System.nanoTime();
         ApiPath next = path;
@@ -53,7 +53,7 @@ final class RolloutView {
             try {
                 var response = client.get(next, RolloutResponse.class);
                 RolloutInfo.Progress progress = response.body().info().progress();
-                // Answered as soon as it goes on, and after a second for what its instances did meanwhile.
+                // A long poll: it returns at the next step, or after a second with the progress of the instances.
                 next = path.query("wait", 1).query("after", progress.step());
                 silentSince = System.nanoTime();
                 show(response);
@@ -61,9 +61,9 @@ final class RolloutView {
                 if (context.json() && !lines) context.terminal().print(CliJson.pretty(response.json()));
                 return exitCode(progress.phase());
             } catch (AttuneException e) {
-                // A cluster that changes its leader is away for a moment; the rollout goes on without us.
-                boolean away = e.code().retry() == ErrorCode.Retry.SAFE;
-                if (!away) throw e;
+                // The cluster is briefly unavailable during a leader election, but the rollout continues.
+                boolean retryable = e.code().retry() == ErrorCode.Retry.SAFE;
+                if (!retryable) throw e;
                 if (System.nanoTime() - silentSince > OUTAGE_TIMEOUT_NANOS) {
                     context.terminal().say("The rollout continues on the server. To follow it: attune rollout watch");
                     throw e;
@@ -73,7 +73,7 @@ final class RolloutView {
         }
     }
 
-    /** What a rollout's end means to a script: a number of {@code ExitCode}, as the help lists them. */
+    /** Returns the exit code for the final phase of a rollout. The numbers are those of {@code ExitCode}. */
     static int exitCode(String phase) {
         return switch (phase) {
             case "COMMITTED" -> 0;
@@ -209,7 +209,7 @@ final class RolloutView {
         if (drawn > 0) out.append("\u001B[").append(drawn).append('A');
         for (String each : shown)
             out.append("\r\u001B[K").append(SafeText.line(each)).append('\n');
-        // What was drawn below and is shorter now.
+        // Clear the remaining lines of the previous, longer output.
         for (int i = shown.size(); i < drawn; i++) out.append("\r\u001B[K\n");
         drawn = Math.max(drawn, shown.size());
         terminal.err().print(out);

@@ -1,12 +1,12 @@
 package dev.attune.cli.command.support;
 
-/** Lengths of time as people write them: {@code 30s}, {@code 2m}, {@code 1h}, {@code 1d}. */
+/** Parses durations such as {@code 30s}, {@code 2m}, {@code 1h} and {@code 1d}. */
 public final class Durations {
     private static final int DIGITS_MAX = 6;
 
     private Durations() {}
 
-    /** In seconds. */
+    /** Returns the duration in seconds. */
     public static long seconds(String option, String text) {
         int digits = 0;
         while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') digits++;

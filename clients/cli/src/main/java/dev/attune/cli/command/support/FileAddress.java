@@ -24,7 +24,7 @@ public final class FileAddress {
         return new Coordinate(parts[0], parts[1], parts[2], parts[3]);
     }
 
-    /** As people write it: without the cluster when that is the default. */
+    /** Formats an address, and omits the overlay if it is the default. */
     public static String show(Coordinate file) {
         boolean plain = file.cluster().equals(Coordinate.DEFAULT_CLUSTER) && !Names.hasFolder(file.file());
         return file.environment() + "/" + file.application() + "/" + (plain ? "" : file.cluster() + "/") + file.file();

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the API. */
+/** A client for the file routes of the REST API. */
 public final class FileApi {
     private final ApiClient client;
     private final StrategyOption strategy;
@@ -92,7 +92,7 @@ public final class FileApi {
                 StandardCharsets.UTF_8);
     }
 
-    /** The bytes that were released. */
+    /** Returns the content of a release, exactly as it was released. */
     public Content content(Coordinate file, @Nullable Long release) {
         return download(releasePath(file, release));
     }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The file that a command is about. Filled by picocli. */
+/** The file argument of a command. Filled by picocli. */
 public final class FileArgument {
     @Parameters(
             index = "0",

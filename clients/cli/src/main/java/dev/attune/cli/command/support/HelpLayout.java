@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The layout of the help: it fits any terminal, groups the commands by task, and shows examples and own options. */
 public final class HelpLayout {
-    /** Columns of the narrowest terminal that people use. */
+    /** The width of the narrowest common terminal, in columns. */
     public static final int WIDTH = 80;
 
     /** The hidden subcommand whose help lists the global options. */
@@ -52,7 +52,7 @@ public final class HelpLayout {
 
     private HelpLayout() {}
 
-    /** Gives a command and all below it this layout. */
+    /** Applies this layout to a command and all its subcommands. */
     public static void apply(CommandLine root) {
         each(root);
         Map<String, IHelpSectionRenderer> sections = root.getHelpSectionMap();
@@ -159,7 +159,7 @@ public final class HelpLayout {
         return text + "\nMore: " + wrap(String.join(", ", new TreeSet<>(rest.keySet())), "More: ".length());
     }
 
-    /** Where the summaries begin. */
+    /** Returns the column at which the summaries begin. */
     private static int indent(Map<String, String> summaries) {
         return 4 + summaries.keySet().stream().mapToInt(String::length).max().orElse(0);
     }

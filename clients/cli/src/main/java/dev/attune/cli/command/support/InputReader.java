@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Bytes that a command is given: from a file, or from standard input for {@code -}. */
+/** Reads the input of a command from a file, or from standard input for {@code -}. */
 public final class InputReader {
-    /** Largest input; the server's own limits are below it. */
+    /** The maximum input size. The server's own limits are lower. */
     static final int BYTES_MAX = 16 * 1024 * 1024;
 
     private InputReader() {}
@@ -53,7 +53,7 @@ public final class InputReader {
         }
     }
 
-    /** The bytes as text, refused when their encoding is not known. */
+    /** Decodes bytes as text. Fails if their encoding is unknown. */
     public static String text(byte[] bytes, String what) {
         return TextFile.read(what, bytes);
     }

@@ -92,7 +92,7 @@ public final class NameAdvisor implements IExecutionStrategy {
                                             .map(other -> " (did you mean " + other + "?)")
                                             .orElse(""));
         } catch (AttuneException e) {
-            // The write has succeeded, and must not fail for want of a note.
+            // The write has succeeded, and must not fail because of a note.
         }
     }
 

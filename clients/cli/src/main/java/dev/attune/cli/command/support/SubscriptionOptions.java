@@ -21,7 +21,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Whose configuration a command reads, as an instance reads it. Filled by picocli. */
+/** The options that select the configuration that a command subscribes to as an instance. Filled by picocli. */
 public final class SubscriptionOptions {
     @Option(names = "--env", hidden = true, paramLabel = "NAME", description = "The environment, in place of ENV/APP.")
     public String environment = "";
@@ -74,7 +74,7 @@ public final class SubscriptionOptions {
 
     private @Nullable Connection connection;
 
-    /** Takes {@code ENV/APP} in place of both options; null when it was not given. */
+    /** Sets the environment and the application from {@code ENV/APP}, unless the argument is null. */
     public void place(@Nullable String place) {
         if (place != null) {
             String[] parts = place.split("/", -1);
@@ -91,7 +91,7 @@ public final class SubscriptionOptions {
             throw new IllegalArgumentException("no application given (expected: ENV/APP, as in prod/orders)");
     }
 
-    /** The program of a command line that may begin with {@code ENV/APP}, then {@code --}. */
+    /** Returns the program and its arguments, after consuming a leading {@code ENV/APP} and {@code --}. */
     public List<String> program(List<String> words) {
         if (!environment.isEmpty() && !application.isEmpty()) return words;
         place(words.get(0));
@@ -102,7 +102,7 @@ public final class SubscriptionOptions {
         return words.subList(start, words.size());
     }
 
-    /** A client of the server; the caller closes it. */
+    /** Creates an SDK client, which the caller must close. */
     public AttuneClient client(Connection given) {
         connection = given;
         // The warnings of the SDK appear among the messages of the command.
@@ -178,7 +178,7 @@ public final class SubscriptionOptions {
         return config;
     }
 
-    /** Asks once more by a plain call, whose failure says whether it is the address, the token or a right. */
+    /** Sends a REST request, whose error shows whether the address, the token or a permission is the problem. */
     private void requireAnswer() {
         if (connection == null) return;
         new ApiClient(connection)

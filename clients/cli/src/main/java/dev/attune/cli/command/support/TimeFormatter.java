@@ -6,13 +6,15 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
 
-/** Points in time as people read them. */
+/** Formats timestamps for display. */
 public final class TimeFormatter {
     private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
     private TimeFormatter() {}
 
-    /** An ISO 8601 time of the API in this place's zone; text that is none stays as it is. */
+    /**
+     * Formats an ISO 8601 timestamp in the local time zone. Other text is returned unchanged, or as a dash if empty.
+     */
     public static String show(String time) {
         try {
             return FORMAT.format(Instant.parse(time).atZone(ZoneId.systemDefault()));

@@ -4,7 +4,7 @@ import dev.attune.model.diff.LineDiff;
 import dev.attune.model.diff.LineDiff.Kind;
 import java.util.List;
 
-/** The lines by which two texts differ, in the unified form with three lines around each place. */
+/** Computes a unified diff of two texts, with three lines of context. */
 public final class UnifiedDiff {
     private static final int CONTEXT = 3;
 
@@ -17,7 +17,7 @@ public final class UnifiedDiff {
         this.lines = lines;
     }
 
-    /** The difference, empty when there is none. */
+    /** Returns the diff, or an empty string if the texts are equal. */
     public static String of(String oldName, String oldText, String newName, String newText) {
         if (oldText.equals(newText)) return "";
         String head = "--- " + oldName + "\n+++ " + newName + "\n";

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes an environment out. */
+/** The {@code export} command, which exports an environment. */
 @Command(
         description = {
             "Export the current files of an environment, with their settings, to a zip file.",
@@ -67,7 +67,7 @@ public final class ExportCommand extends BaseCommand {
                         .say("warning: " + environment + (application == null ? "" : "/" + application)
                                 + " does not exist, or has no files that you may read");
             }
-            // A zip that is there is whole.
+            // Rename last, so that the target is never a partial zip file.
             Files.move(part, file);
             ObjectNode json = CliJson.object()
                     .put("file", file.toString())

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(description = "List the firing alerts that an Alertmanager has reported.")
 final class AlertsCommand extends BaseCommand {
     @Mixin
-    TuneCommands.WhichApplication which = new TuneCommands.WhichApplication();
+    TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
     @Override
     public Integer call() {

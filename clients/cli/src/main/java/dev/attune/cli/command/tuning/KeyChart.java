@@ -5,23 +5,23 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A key's value over time as one line of blocks: each column is a stretch of time, and as high as the value that was in force
- * at its end, between the least and the greatest. For words there is none.
+ * Draws a key's value over time as one line of blocks. Each column is a time interval, and its height is the value that
+ * was active at the end of the interval, scaled between the minimum and the maximum. Non-numeric values are not drawn.
  */
 final class KeyChart {
     private static final String LEVELS = "▁▂▃▄▅▆▇█";
 
     private KeyChart() {}
 
-    /** A value that came into force. */
+    /** A value and the time at which it became active. */
     record Point(long atMillis, String value) {}
 
     /**
-     * Draws.
+     * Returns the chart.
      *
-     * @param points by time; the first begins the chart
-     * @param untilMillis where it ends
-     * @param width in columns
+     * @param points the values in order of time; the chart starts at the first
+     * @param untilMillis the end of the chart, in epoch milliseconds
+     * @param width the number of columns
      */
     static String draw(List<Point> points, long untilMillis, int width) {
         List<double[]> numbers = new ArrayList<>();
@@ -30,7 +30,7 @@ final class KeyChart {
                 double value = Double.parseDouble(each.value());
                 if (Double.isFinite(value)) numbers.add(new double[] {each.atMillis(), value});
             } catch (NumberFormatException e) {
-                // A word or a removed key has no height, and leaves a gap.
+                // A non-numeric value or a removed key leaves a gap.
                 if (!numbers.isEmpty()) numbers.add(new double[] {each.atMillis(), Double.NaN});
             }
         }

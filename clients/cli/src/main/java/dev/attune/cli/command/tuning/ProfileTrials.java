@@ -26,17 +26,17 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries values of a policy's key on a few instances, one after the other and in random order. Each is a rollout of one
- * stage that is aborted when enough was measured; when this program is killed the rollout goes back by itself once its
- * deadline is over.
+ * Tries values of a policy's key on a few instances, one at a time and in random order. Each trial is a single-stage
+ * rollout that is aborted after the measurement. If this process is killed, the rollout rolls back automatically at its
+ * deadline.
  */
 final class ProfileTrials {
     /** The metric step of a node that does not report its own. */
     private static final long STEP_MILLIS = 10_000;
 
     private static final long GRACE_SECONDS = 120;
-    /** Less than an answer may take by default. */
-    private static final long LOOK_SECONDS = 5;
+    /** The duration of one long poll, which is shorter than the default request timeout. */
+    private static final long POLL_SECONDS = 5;
 
     private static final long UNDO_SECONDS = 60;
     private static final int LEVELS_MAX = 32;
@@ -64,7 +64,7 @@ final class ProfileTrials {
         measureSeconds = options.windows * tick;
     }
 
-    /** Tries all; the body that says what was tried. */
+    /** Runs all trials, and returns the request that reports them. */
     ProfileRequest run() throws InterruptedException {
         List<Double> values = options.values.isEmpty() ? levels(policy.range(), options.levels) : options.values;
         long seed = options.seed == null ? ThreadLocalRandom.current().nextLong(1 << 30) : options.seed;
@@ -130,7 +130,7 @@ final class ProfileTrials {
                 .toList());
     }
 
-    /** Values across a range, evenly in its scale, in whole steps. */
+    /** Returns values that are evenly spaced on the range's scale and rounded to its step. */
     static List<Double> levels(PolicyInfo.@Nullable Range range, int count) {
         if (range == null)
             throw new IllegalArgumentException("--value: none (expected: values to try, as the policy has no range)");
@@ -176,7 +176,7 @@ final class ProfileTrials {
         try (Progress progress = context.terminal().progress(what, seconds)) {
             for (long done = 0; done < seconds; done = (System.nanoTime() - from) / 1_000_000_000) {
                 progress.at(done);
-                long wait = Math.min(LOOK_SECONDS, seconds - done);
+                long wait = Math.min(POLL_SECONDS, seconds - done);
                 RolloutInfo now = fetchRollout(path.query("wait", Math.max(1, wait)));
                 if (now.progress().ended()) throw ended(now);
             }
@@ -217,7 +217,7 @@ final class ProfileTrials {
         return client.get(path, RolloutResponse.class).body().info();
     }
 
-    /** The instances that have the value, as soon as all that shall have it do. */
+    /** Waits until the whole cohort has applied the value, and returns the ids of its instances. */
     private List<String> applied(ApiPath path) throws InterruptedException {
         long until = System.nanoTime() + GRACE_SECONDS * 1_000_000_000;
         while (System.nanoTime() < until) {
@@ -248,7 +248,7 @@ final class ProfileTrials {
         long until = System.nanoTime() + UNDO_SECONDS * 1_000_000_000;
         RolloutInfo ended = fetchRollout(path);
         while (!ended.progress().ended() && System.nanoTime() < until)
-            ended = fetchRollout(path.query("wait", LOOK_SECONDS));
+            ended = fetchRollout(path.query("wait", POLL_SECONDS));
         if (!ended.progress().ended())
             throw new IllegalStateException("rollout " + ended.number() + " is still rolling back ("
                     + ApiWords.READABLE.state(ended.progress().phase()) + "); see attune rollout show");

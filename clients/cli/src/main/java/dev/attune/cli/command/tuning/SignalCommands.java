@@ -54,8 +54,8 @@ public final class SignalCommands {
         return signals;
     }
 
-    /** Which application. */
-    static final class Which {
+    /** The argument that identifies an application. */
+    static final class MetricsArgument {
         @Parameters(index = "0", paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
         String address = "";
 
@@ -71,7 +71,7 @@ public final class SignalCommands {
         }
     }
 
-    /** A number as people read it; {@code -} for none. */
+    /** Formats a number for display; {@code -} for none. */
     static String number(@Nullable Double value) {
         if (value == null || !Double.isFinite(value)) return "-";
         double number = value;
@@ -94,7 +94,7 @@ public final class SignalCommands {
             })
     static final class ListAll extends BaseCommand {
         @Mixin
-        Which which = new Which();
+        MetricsArgument which = new MetricsArgument();
 
         @Override
         public Integer call() {
@@ -127,9 +127,9 @@ public final class SignalCommands {
         }
     }
 
-    /** Evaluates and draws. */
+    /** Evaluates an expression, with the points for a chart. */
     private static ApiResponse<QueryResponse> ask(
-            CommandContext context, Which which, String expression, long seconds, boolean byInstance) {
+            CommandContext context, MetricsArgument which, String expression, long seconds, boolean byInstance) {
         ApiClient client = context.client();
         return client.get(
                 which.path()
@@ -175,7 +175,7 @@ public final class SignalCommands {
     @Command(description = "Show a metric with a chart, in total and for each instance.")
     static final class Show extends BaseCommand {
         @Mixin
-        Which which = new Which();
+        MetricsArgument which = new MetricsArgument();
 
         @Parameters(
                 index = "1",
@@ -217,7 +217,7 @@ public final class SignalCommands {
     @Command(description = "Run a metric query, for example 'rate(requests_total, 1m)'.")
     static final class Query extends BaseCommand {
         @Mixin
-        Which which = new Which();
+        MetricsArgument which = new MetricsArgument();
 
         @Parameters(index = "1", paramLabel = "EXPRESSION", description = "The expression, written as in a policy.")
         String expression = "";
@@ -242,7 +242,7 @@ public final class SignalCommands {
     @Command(description = "List the templates (message patterns) of an application's logs.")
     static final class Templates extends BaseCommand {
         @Mixin
-        Which which = new Which();
+        MetricsArgument which = new MetricsArgument();
 
         @Option(
                 names = "--level",
@@ -270,7 +270,7 @@ public final class SignalCommands {
                     "List the instances and other sources that send metrics and logs. Also shows which config releases each source uses.")
     static final class Sources extends BaseCommand {
         @Mixin
-        Which which = new Which();
+        MetricsArgument which = new MetricsArgument();
 
         @Override
         public Integer call() {
@@ -309,7 +309,7 @@ public final class SignalCommands {
             })
     static final class Deployed extends BaseCommand {
         @Mixin
-        Which which = new Which();
+        MetricsArgument which = new MetricsArgument();
 
         @Parameters(index = "1", paramLabel = "VERSION", description = "The new version, for example 2.1.")
         String version = "";
@@ -336,7 +336,7 @@ public final class SignalCommands {
             })
     static final class Settings extends BaseCommand {
         @Mixin
-        Which which = new Which();
+        MetricsArgument which = new MetricsArgument();
 
         @Option(
                 names = "--keep",

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How values are tried for a profile. */
+/** The options for the trials that measure a tuning profile. */
 final class TrialOptions {
     @Option(names = "--cohort", paramLabel = "N", description = "First try other values on N instances.")
     int cohort;

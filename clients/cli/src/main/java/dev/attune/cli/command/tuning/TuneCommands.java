@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Policies and what they decided. */
+/** The commands for tuning policies and their decisions. */
 public final class TuneCommands {
     private TuneCommands() {}
 
@@ -77,8 +77,8 @@ public final class TuneCommands {
         return command;
     }
 
-    /** Which policy: {@code env/app/policy}. */
-    static final class Which {
+    /** The argument that identifies a policy: {@code env/app/policy}. */
+    static final class PolicyArgument {
         @Parameters(
                 index = "0",
                 paramLabel = "ENV/APP/POLICY",
@@ -93,8 +93,8 @@ public final class TuneCommands {
         }
     }
 
-    /** Which application: {@code env/app}. */
-    static final class WhichApplication {
+    /** The argument that identifies an application: {@code env/app}. */
+    static final class ApplicationArgument {
         @Parameters(index = "0", paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
         String address = "";
 
@@ -149,7 +149,7 @@ public final class TuneCommands {
             return code.isEmpty() ? last.result().outcome() : code;
         }
 
-        /** What a person should know first. */
+        /** Returns the most important fact about a policy's state. */
         static String state(PolicyInfo policy) {
             PolicyInfo.State state = policy.state();
             if (!policy.problem().isEmpty()) return "problem: " + policy.problem();
@@ -177,7 +177,7 @@ public final class TuneCommands {
             })
     static final class Explain extends BaseCommand {
         @CommandLine.Mixin
-        Which which = new Which();
+        PolicyArgument which = new PolicyArgument();
 
         @Parameters(index = "1", arity = "0..1", paramLabel = "DECISION", description = "The number of a decision.")
         @Nullable Long decision;
@@ -302,7 +302,7 @@ public final class TuneCommands {
         private final String word;
 
         @CommandLine.Mixin
-        Which which = new Which();
+        PolicyArgument which = new PolicyArgument();
 
         @Parameters(index = "1", paramLabel = "DECISION", description = "The number of the decision.")
         long decision;

@@ -23,11 +23,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What keeps automation off: pins, pauses, kill switches. */
+/** The commands that stop automatic tuning: pins, pauses and kill switches. */
 final class TuneControlCommands {
     private TuneControlCommands() {}
 
-    /** For how long, and why. */
+    /** The duration and the reason of an override. */
     static final class OverrideOptions {
         @Option(
                 names = "--for",
@@ -69,7 +69,7 @@ final class TuneControlCommands {
                     "Pin a key so that tuning policies cannot change it. Append =VALUE to set the key before pinning it.")
     static final class Pin extends BaseCommand {
         @CommandLine.Mixin
-        TuneCommands.WhichApplication which = new TuneCommands.WhichApplication();
+        TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
         @Parameters(index = "1", paramLabel = "KEY[=VALUE]", description = "The key, and a value to set.")
         String key = "";
@@ -111,7 +111,7 @@ final class TuneControlCommands {
     @Command(description = "Unpin a key so that tuning policies can change it again.")
     static final class Unpin extends BaseCommand {
         @CommandLine.Mixin
-        TuneCommands.WhichApplication which = new TuneCommands.WhichApplication();
+        TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
         @Parameters(index = "1", paramLabel = "KEY", description = "The key.")
         String key = "";
@@ -127,7 +127,7 @@ final class TuneControlCommands {
     @Command(description = "List pinned keys, which tuning policies cannot change.")
     static final class Pins extends BaseCommand {
         @CommandLine.Mixin
-        TuneCommands.WhichApplication which = new TuneCommands.WhichApplication();
+        TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
         @Override
         public Integer call() {
@@ -140,7 +140,7 @@ final class TuneControlCommands {
     @Command(description = "Pause a policy. Its key keeps its value.")
     static final class Pause extends BaseCommand {
         @CommandLine.Mixin
-        TuneCommands.Which which = new TuneCommands.Which();
+        TuneCommands.PolicyArgument which = new TuneCommands.PolicyArgument();
 
         @CommandLine.Mixin
         OverrideOptions terms = new OverrideOptions();
@@ -159,7 +159,7 @@ final class TuneControlCommands {
                     "Resume a paused tuning policy. Also resumes a policy that Attune stopped because its changes failed.")
     static final class Resume extends BaseCommand {
         @CommandLine.Mixin
-        TuneCommands.Which which = new TuneCommands.Which();
+        TuneCommands.PolicyArgument which = new TuneCommands.PolicyArgument();
 
         @Override
         public Integer call() {
@@ -177,8 +177,8 @@ final class TuneControlCommands {
         return group;
     }
 
-    /** Where a switch holds. */
-    static final class Place {
+    /** The scope of a kill switch. */
+    static final class KillSwitchScope {
         @Parameters(
                 index = "0",
                 arity = "0..1",
@@ -219,15 +219,15 @@ final class TuneControlCommands {
                     "Switch automatic tuning off. From compatibility level 3, tuned keys return to their declared values, but flags stay off.")
     static final class SetSwitch extends BaseCommand {
         @CommandLine.Mixin
-        Place place = new Place();
+        KillSwitchScope scope = new KillSwitchScope();
 
         @CommandLine.Mixin
         OverrideOptions terms = new OverrideOptions();
 
         @Override
         public Integer call() {
-            var response = context.client().call(ApiRequest.of("PUT", terms.addTo(place.path())), OverrideInfo.class);
-            context.answer(response, done -> "automatic tuning is off in " + place.words() + ", " + words(done));
+            var response = context.client().call(ApiRequest.of("PUT", terms.addTo(scope.path())), OverrideInfo.class);
+            context.answer(response, done -> "automatic tuning is off in " + scope.words() + ", " + words(done));
             return 0;
         }
     }
@@ -235,14 +235,14 @@ final class TuneControlCommands {
     @Command(description = "Switch automatic tuning on again.")
     static final class ClearSwitch extends BaseCommand {
         @CommandLine.Mixin
-        Place place = new Place();
+        KillSwitchScope scope = new KillSwitchScope();
 
         @Override
         public Integer call() {
-            context.client().call(ApiRequest.of("DELETE", place.path()));
+            context.client().call(ApiRequest.of("DELETE", scope.path()));
             context.answer(
-                    CliJson.object().put("on", place.words()),
-                    () -> "automatic tuning is on again in " + place.words());
+                    CliJson.object().put("on", scope.words()),
+                    () -> "automatic tuning is on again in " + scope.words());
             return 0;
         }
     }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 @Command(description = "Print a tuning policy, including the settings from its preset.")
 final class TuneDescribeCommand extends BaseCommand {
     @Mixin
-    TuneCommands.Which which = new TuneCommands.Which();
+    TuneCommands.PolicyArgument which = new TuneCommands.PolicyArgument();
 
     @Override
     public Integer call() {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What a key was, what a policy would have done, how a metric answers. */
+/** The commands that report a key's history, what a policy would have done, and how a metric responds to a key. */
 final class TuneReportCommands {
     private static final int CHART_WIDTH = 60;
 
@@ -34,7 +34,7 @@ final class TuneReportCommands {
     @Command(description = "Show a key's history, with the author and reason of each change.")
     static final class Timeline extends BaseCommand {
         @CommandLine.Mixin
-        TuneCommands.WhichApplication which = new TuneCommands.WhichApplication();
+        TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
         @Parameters(index = "1", paramLabel = "KEY", description = "The key.")
         String key = "";
@@ -93,7 +93,7 @@ final class TuneReportCommands {
     @Command(description = "Simulate tuning policies on recorded metrics. Changes nothing.")
     static final class Backtest extends BaseCommand {
         @CommandLine.Mixin
-        TuneCommands.WhichApplication which = new TuneCommands.WhichApplication();
+        TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
         @Parameters(index = "1", paramLabel = "FILE", description = "A policy file; - reads standard input.")
         String source = "";
@@ -163,7 +163,7 @@ final class TuneReportCommands {
             })
     static final class Profile extends BaseCommand {
         @CommandLine.Mixin
-        TuneCommands.Which which = new TuneCommands.Which();
+        TuneCommands.PolicyArgument which = new TuneCommands.PolicyArgument();
 
         @CommandLine.Mixin
         TrialOptions trial = new TrialOptions();

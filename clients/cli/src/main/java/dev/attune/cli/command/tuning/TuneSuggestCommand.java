@@ -41,7 +41,7 @@ final class TuneSuggestCommand extends BaseCommand {
     private static final int USUAL_TOTAL = 80;
 
     @Mixin
-    TuneCommands.WhichApplication which = new TuneCommands.WhichApplication();
+    TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
     @Option(
             names = "--save",

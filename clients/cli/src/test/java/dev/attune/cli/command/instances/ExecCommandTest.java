@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 final class ExecCommandTest {
     @Test
     void applicationBeforeOtherOptions_isRead() {
-        assertThat(ExecCommand.named(new String[] {"exec", "prod/orders", "--once", "--", "ls", "a/b"}))
+        assertThat(ExecCommand.expandAddress(new String[] {"exec", "prod/orders", "--once", "--", "ls", "a/b"}))
                 .containsExactly("exec", "--env", "prod", "--app", "orders", "--once", "--", "ls", "a/b");
         String[] old = {"exec", "--env", "prod", "--app", "orders", "bin/run"};
-        assertThat(ExecCommand.named(old)).isSameAs(old);
+        assertThat(ExecCommand.expandAddress(old)).isSameAs(old);
     }
 
     @Test

@@ -20,23 +20,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an answer, which may come slowly but may not stop coming. Java's own time limit ends with an answer's head, and its
- * stream then waits for ever on a server that froze. Read by one thread.
+ * A response body with a read timeout: it may arrive slowly, but must not stall. The timeout of the JDK's client covers
+ * only the headers, after which its stream would wait forever for a frozen server. Read by one thread.
  */
-public final class AnswerBody extends InputStream {
-    private final Duration silenceMax;
+public final class TimedResponseBody extends InputStream {
+    private final Duration readTimeout;
     private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
     private final Queue<ByteBuffer> unread = new ArrayDeque<>();
     private @Nullable Arrival last;
 
-    private AnswerBody(Duration silenceMax) {
-        this.silenceMax = silenceMax;
+    private TimedResponseBody(Duration readTimeout) {
+        this.readTimeout = readTimeout;
     }
 
-    /** Gives bodies whose reading fails with {@link HttpTimeoutException} when nothing has come for so long. */
-    public static HttpResponse.BodyHandler<InputStream> silentAtMost(Duration silenceMax) {
-        return head -> new AnswerBody(silenceMax).new Receiver();
+    /** Returns a handler whose bodies throw {@link HttpTimeoutException} if no bytes arrive within the timeout. */
+    public static HttpResponse.BodyHandler<InputStream> withReadTimeout(Duration readTimeout) {
+        return head -> new TimedResponseBody(readTimeout).new Receiver();
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class AnswerBody extends InputStream {
         if (last == null) subscription.thenAccept(Flow.Subscription::cancel);
     }
 
-    /** A buffer that is not empty; null at the end. */
+    /** Returns the next non-empty buffer, or null at the end of the body. */
     private @Nullable ByteBuffer next() throws IOException {
         while (last == null) {
             unread.removeIf(each -> !each.hasRemaining());
@@ -77,7 +77,7 @@ public final class AnswerBody extends InputStream {
 
     private Arrival await() throws IOException {
         try {
-            Arrival arrival = arrivals.poll(silenceMax.toNanos(), TimeUnit.NANOSECONDS);
+            Arrival arrival = arrivals.poll(readTimeout.toNanos(), TimeUnit.NANOSECONDS);
             if (arrival == null) throw new HttpTimeoutException("the response is incomplete");
             return arrival;
         } catch (InterruptedException e) {
@@ -88,11 +88,11 @@ public final class AnswerBody extends InputStream {
 
     private record Arrival(List<ByteBuffer> bytes, boolean isLast, @Nullable Throwable failure) {}
 
-    /** The side of Java's client, which calls it from its own threads. */
+    /** Receives the body from the JDK's client, on the client's threads. */
     private final class Receiver implements HttpResponse.BodySubscriber<InputStream> {
         @Override
         public CompletionStage<InputStream> getBody() {
-            return CompletableFuture.completedStage(AnswerBody.this);
+            return CompletableFuture.completedStage(TimedResponseBody.this);
         }
 
         @Override

@@ -16,16 +16,16 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The address on this machine to which the identity provider sends the browser back (RFC 8252). */
-public final class LoginReturn implements AutoCloseable {
+/** The loopback server to which the identity provider redirects the browser after a login (RFC 8252). */
+public final class LoginRedirectListener implements AutoCloseable {
     private static final String PATH = "/login";
-    private static final long PATIENCE_MINUTES = 5;
+    private static final long TIMEOUT_MINUTES = 5;
 
     private final HttpServer server;
-    private final CompletableFuture<Map<String, String>> returned = new CompletableFuture<>();
+    private final CompletableFuture<Map<String, String>> redirectQuery = new CompletableFuture<>();
 
-    /** @param port 0 for a free one */
-    public LoginReturn(int port) throws IOException {
+    /** @param port the port to listen on; 0 for any free port */
+    public LoginRedirectListener(int port) throws IOException {
         try {
             server = HttpServer.create(
                     new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
@@ -40,21 +40,21 @@ public final class LoginReturn implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + PATH;
     }
 
-    /** Takes the browser that comes with this state; any page can send one here, so others are turned away. */
+    /** Accepts the redirect with this {@code state}. Others are refused, because any web page can redirect here. */
     public void expect(String state) {
         server.createContext(PATH, exchange -> {
             Map<String, String> query = query(exchange);
-            boolean ours = state.equals(query.get("state"));
-            byte[] text = (ours
+            boolean stateMatches = state.equals(query.get("state"));
+            byte[] text = (stateMatches
                             ? "You can close this page and go back to the terminal."
                             : "This login was not begun here.")
                     .getBytes(UTF_8);
             try (exchange) {
                 exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
-                exchange.sendResponseHeaders(ours ? 200 : 400, text.length);
+                exchange.sendResponseHeaders(stateMatches ? 200 : 400, text.length);
                 exchange.getResponseBody().write(text);
             }
-            if (ours) returned.complete(query);
+            if (stateMatches) redirectQuery.complete(query);
         });
     }
 
@@ -70,9 +70,10 @@ public final class LoginReturn implements AutoCloseable {
 
     /** Waits for the provider's code. */
     public String code() {
-        Map<String, String> query = returned.completeOnTimeout(
-                        Map.of("error", "no browser came back in " + PATIENCE_MINUTES + " minutes"),
-                        PATIENCE_MINUTES,
+        Map<String, String> query = redirectQuery
+                .completeOnTimeout(
+                        Map.of("error", "no browser came back in " + TIMEOUT_MINUTES + " minutes"),
+                        TIMEOUT_MINUTES,
                         TimeUnit.MINUTES)
                 .join();
         String code = query.get("code");

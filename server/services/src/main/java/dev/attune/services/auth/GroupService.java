@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Named sets of grants that scoped tokens share. A changed group holds for the next request of each of its tokens. */
+/**
+ * Manages groups: named sets of grants that scoped tokens share. A change to a group applies from the next request of
+ * each of its tokens.
+ */
 public final class GroupService {
     private final KeyspaceClient reads;
     private final Audit audit;
@@ -31,14 +34,14 @@ public final class GroupService {
         this.audit = audit;
     }
 
-    /** Every group. */
+    /** Returns all groups. */
     public List<Map.Entry<String, Scope>> list(Principal caller) {
         caller.require(Permission.ADMIN);
         List<KeyValue> all = reads.range(Scope.allGroups(), ReadLevel.LINEARIZABLE);
         return MappedList.of(all, each -> Map.entry(Scope.groupOf(each.key()), Scope.decode(each.value())));
     }
 
-    /** Sets what a group may do. */
+    /** Creates a group or replaces its grants. */
     public long put(Principal caller, String name, List<Grant> grants, List<KeyGrant> keys) {
         caller.require(Permission.ADMIN);
         Scope group = new Scope(grants, List.of(), keys);

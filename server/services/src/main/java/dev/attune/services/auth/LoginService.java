@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class LoginService {
     private static final Duration VALID = Duration.ofHours(12);
     private static final int PER_PERSON_MAX = 20;
-    // A transaction has room for 128 operations, and a token's end takes three.
+    // A transaction is limited to 128 operations, and deleting a token takes three.
     private static final int REMOVED_AT_ONCE_MAX = 30;
 
     private final KeyspaceClient reads;
@@ -171,7 +171,7 @@ public final class LoginService {
         return find(caller).map(TokenRecord::source).orElse(LoginSource.NONE);
     }
 
-    /** The oldest of a person who has too many, and those of anybody that have ended. */
+    /** Returns the logins to delete: this person's oldest ones beyond the limit, and everybody's expired ones. */
     private static List<TokenRecord> surplus(List<TokenRecord> logins, String name, long now) {
         Stream<TokenRecord> oldest = logins.stream()
                 .filter(each -> each.name().equals(name) && !each.isExpired(now))

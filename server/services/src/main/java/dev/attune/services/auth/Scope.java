@@ -16,15 +16,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a scoped token, or a group of them, may do.
+ * The permissions of a scoped token or of a group.
  *
- * @param grants its own
- * @param groups names of groups whose grants it also has; a group has none
- * @param keys its grants on raw keys; older nodes ignore them and deny the access
+ * @param grants the direct grants on files
+ * @param groups the groups whose grants are inherited; empty for a group
+ * @param keys the grants on raw keys; older nodes ignore them and deny the access
  */
 public record Scope(
         List<Grant> grants, List<String> groups, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeyGrant> keys) {
-    /** Nothing. */
+    /** The scope without permissions. */
     public static final Scope NONE = new Scope(List.of(), List.of());
 
     public static final int GROUPS_MAX = 32;
@@ -34,7 +34,7 @@ public record Scope(
     private static final String FOLDER = "group/";
     private static final Bytes NONE_STORED = NONE.encode();
 
-    /** Without grants on raw keys. */
+    /** Creates a scope without grants on raw keys. */
     public Scope(@Nullable List<Grant> grants, @Nullable List<String> groups) {
         this(grants, groups, List.of());
     }
@@ -48,7 +48,7 @@ public record Scope(
             throw new IllegalArgumentException("grants, groups: too many (expected: <= 64 and <= 32)");
     }
 
-    /** Where a group lies. */
+    /** Returns the key under which a group is stored. */
     public static Bytes groupKey(String name) {
         return SystemKeys.of(FOLDER + Names.require("group", name));
     }

@@ -6,20 +6,21 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 
 /**
- * A token whose text is kept, since an application's programs sign with it instead of sending it. Ends with the token.
+ * A token whose secret is stored, because clients sign requests with it instead of sending it. The record is deleted
+ * when the token is revoked.
  *
- * @param application whose programs sign
- * @param sealed the text, which only a node with the right secret key can open
+ * @param application the application whose clients sign
+ * @param sealed the encrypted token
  */
 public record SigningKey(String application, String sealed) {
     private static final String FOLDER = "signing/";
 
-    /** Where that of a token lies. */
+    /** Returns the key under which a token's record is stored. */
     public static Bytes key(String tokenId) {
         return SystemKeys.of(FOLDER + tokenId);
     }
 
-    /** All of them. */
+    /** Returns the key range of all signing keys. */
     public static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of(FOLDER));
     }

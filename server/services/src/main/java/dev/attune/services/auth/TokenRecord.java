@@ -12,13 +12,13 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * What the store keeps of a token, under {@code \0token/<hash>}: never the token.
+ * The stored record of a token, under {@code \0token/<hash>}. It never contains the token itself.
  *
  * @param hash SHA-256 of the token in hexadecimal; its first 16 digits are the token's id
- * @param name what people call it
- * @param createdMillis wall-clock time of its creation
- * @param expiresMillis wall-clock time from which it is refused; 0 for never
- * @param scope what it may do beyond its role
+ * @param name the display name
+ * @param createdMillis the creation time, in epoch milliseconds
+ * @param expiresMillis the expiry time, in epoch milliseconds; 0 for never
+ * @param scope the permissions in addition to those of the role
  * @param source the login that issued it, if any
  */
 public record TokenRecord(
@@ -38,7 +38,7 @@ public record TokenRecord(
     // Every request hashes its token, and looking the algorithm up takes longer than that.
     private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(TokenRecord::createDigest);
 
-    /** The part of the key space that tokens lie in. */
+    /** Returns the key prefix of all tokens. */
     public static Bytes folder() {
         return SystemKeys.of(FOLDER);
     }
@@ -57,17 +57,16 @@ public record TokenRecord(
         return expiresMillis == 0 && (name.equals(BOOTSTRAP) || name.equals(RESTORE));
     }
 
-    /** The key of this record. */
     public Bytes key() {
         return keyOfHash(hash);
     }
 
-    /** Names the token without giving it away. */
+    /** Returns an id that does not reveal the token. */
     public String id() {
         return idOf(hash);
     }
 
-    /** The id of the token that lies at {@code key}. */
+    /** Returns the id of the token that is stored at {@code key}. */
     static String idOfKey(Bytes key) {
         return idOf(key.toUtf8().substring(1 + FOLDER.length()));
     }
@@ -76,7 +75,7 @@ public record TokenRecord(
         return hash.substring(0, ID_LENGTH);
     }
 
-    /** The value of this record. */
+    /** Encodes this record for storage. */
     public Bytes value() {
         Encoder out = new Encoder()
                 .byteValue(needsSource() ? VERSION : VERSION_WITHOUT_SOURCE)
@@ -103,7 +102,7 @@ public record TokenRecord(
         return new TokenRecord(hash, name, newRole, createdMillis, expiresMillis, newScope, source);
     }
 
-    /** The record that lies at {@code key}. */
+    /** Decodes the record that is stored at {@code key}. */
     public static TokenRecord of(Bytes key, Bytes value) {
         Decoder in = new Decoder(value);
         int version = in.byteValue();
@@ -130,7 +129,6 @@ public record TokenRecord(
         return role == Role.ADMIN && !isOfLogin();
     }
 
-    /** Whether the token is no longer accepted. */
     public boolean isExpired(long nowMillis) {
         return expiresMillis > 0 && nowMillis >= expiresMillis;
     }

@@ -84,12 +84,11 @@ public final class TokenService implements Authorizer {
         this.groups = new GroupService(reads, audit);
     }
 
-    /** The groups that scoped tokens may name. */
     public GroupService groups() {
         return groups;
     }
 
-    /** A new random token; nobody knows it but the caller. */
+    /** Generates a random token, without storing it. */
     public static String generate(SecureRandom random) {
         byte[] bits = new byte[32];
         random.nextBytes(bits);
@@ -106,7 +105,7 @@ public final class TokenService implements Authorizer {
         return true;
     }
 
-    /** The record of a token that was made elsewhere, for the start of a cluster. */
+    /** Creates the record of a token that was generated elsewhere, to bootstrap a cluster. */
     public static TokenRecord record(String token, String name, Role role, long createdMillis, long expiresMillis) {
         if (!isToken(token))
             throw new AttuneException(
@@ -123,7 +122,7 @@ public final class TokenService implements Authorizer {
         return holder(KeyRange.key(TokenRecord.keyOfHash(TokenRecord.hashOf(bearerToken.get()))));
     }
 
-    /** Sets who authenticates the bearer tokens that are JSON Web Tokens. */
+    /** Sets the authenticator for bearer tokens that are JSON Web Tokens. */
     public void acceptIdentityTokens(Function<String, CompletableFuture<Principal>> authenticator) {
         identityTokens = authenticator;
     }
@@ -154,7 +153,7 @@ public final class TokenService implements Authorizer {
                         keyGrants.intern(rights.keys())));
     }
 
-    /** Completes with who holds the token of this id; fails as {@link #authenticate}. */
+    /** Completes with the principal of the token with this id. Fails like {@link #authenticate}. */
     CompletableFuture<Principal> holder(String id) {
         return holder(KeyRange.prefix(TokenRecord.keyOfHash(id)));
     }
@@ -170,10 +169,10 @@ public final class TokenService implements Authorizer {
     }
 
     /**
-     * Makes a token; its text is in the answer and nowhere else.
+     * Creates a token. Its secret is returned and never stored.
      *
-     * @param validFor empty for a token that does not end by itself
-     * @param scope what a scoped token may do; {@link Scope#NONE} for other roles
+     * @param validFor empty for a token that does not expire
+     * @param scope the permissions of a scoped token; {@link Scope#NONE} for other roles
      */
     public Created create(Principal caller, String name, Role role, Optional<Duration> validFor, Scope scope) {
         caller.require(Permission.ADMIN);
@@ -209,7 +208,7 @@ public final class TokenService implements Authorizer {
         return time;
     }
 
-    /** Every token's record. */
+    /** Returns the records of all tokens. */
     public List<TokenRecord> list(Principal caller) {
         caller.require(Permission.ADMIN);
         List<KeyValue> all = reads.range(KeyRange.prefix(TokenRecord.folder()), ReadLevel.LINEARIZABLE);
@@ -298,19 +297,19 @@ public final class TokenService implements Authorizer {
                 "This is the last administrator's token; make another administrator first.");
     }
 
-    /** Hears of rights that end, on a server thread; must not block. */
+    /** Is notified when permissions are revoked or changed. Runs on a server thread and must not block. */
     public interface RightsListener {
-        /** A token was revoked or got other permissions, or a session of one ended, at a revision. */
+        /** Called when a token is revoked or gets other permissions, or when a session ends. */
         void tokenRevoked(String tokenId, long revision);
 
-        /** A group has other grants since a revision, or none. */
+        /** Called when the grants of a group change, or the group is deleted. */
         void groupChanged(String group, long revision);
 
-        /** Any right may have ended unnoticed. */
+        /** Called when events were missed, so any permission may have been revoked. */
         void unknown();
     }
 
-    /** Tells of every right that ends from now on. */
+    /** Registers a listener for all future permission changes. */
     public void onChanged(RightsListener listener) {
         follow(KeyRange.prefix(TokenRecord.folder()), true, listener, each -> {
             if (each.isDelete() || (each.previous() != null && !isSame(each)))
@@ -342,7 +341,7 @@ public final class TokenService implements Authorizer {
         keyspace.watch(new WatchSpec(range, 0, puts, puts, true, false, 0), message -> {
             if (message instanceof WatchEvents events) events.events().forEach(then);
             if (message instanceof WatchMessage.Cancelled) {
-                // What changed in between is not known: nobody keeps rights that nobody watches.
+                // Events may have been missed, so the listener must distrust all permissions.
                 follow(range, puts, listener, then);
                 listener.unknown();
             }
@@ -415,6 +414,6 @@ public final class TokenService implements Authorizer {
                 new AttuneException(ErrorCode.UNAUTHENTICATED, "This token is unknown or was revoked."));
     }
 
-    /** A new token with its text. */
+    /** A new token, including its secret. */
     public record Created(String token, TokenRecord record) {}
 }

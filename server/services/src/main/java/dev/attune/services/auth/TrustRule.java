@@ -44,7 +44,7 @@ public record TrustRule(
      * @param ca certificates in PEM; empty for those that the JDK trusts
      */
     public record Issuer(String url, String keysUrl, String ca) {
-        /** Stands for the API server in the node's settings. */
+        /** Refers to the API server in the node's settings. */
         public static final String KUBERNETES = "kubernetes";
     }
 

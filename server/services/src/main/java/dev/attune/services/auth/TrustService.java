@@ -38,7 +38,9 @@ public final class TrustService {
     private final Function<TrustRule.Issuer, TrustRule.IssuerKeys> fetcher;
     private volatile Trust decoded = new Trust(List.of(), 0, Map.of(), Map.of());
 
-    /** @param fetcher asks an issuer for its keys; it blocks, and fails with {@code FAILED_PRECONDITION} */
+    /**
+     * @param fetcher fetches an issuer's keys; it blocks, and fails with {@code FAILED_PRECONDITION}
+     */
     public TrustService(KeyspaceClient store, Audit audit, Function<TrustRule.Issuer, TrustRule.IssuerKeys> fetcher) {
         this.store = store;
         this.audit = audit;

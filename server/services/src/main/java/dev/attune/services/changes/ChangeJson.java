@@ -28,14 +28,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Changes as the API shows them. */
+/** Converts changes to and from their API types. */
 public final class ChangeJson {
     private static final int REVIEWERS_MAX = 20;
     private static final int NAME_LENGTH_MAX = 256;
 
     private ChangeJson() {}
 
-    /** A change without its texts. */
+    /** Converts a change without its file contents. */
     public static ChangeInfo of(Change change) {
         return of(change, false);
     }

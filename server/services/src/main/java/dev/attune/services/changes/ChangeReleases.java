@@ -79,7 +79,7 @@ final class ChangeReleases {
         this.clock = clock;
     }
 
-    /** Plans what a draft would release. Fails with the file and the place when a text is not valid. */
+    /** Validates a draft and plans its writes. If a content is invalid, the error names the file and the position. */
     PlannedWrites check(String environment, Change change, List<ChangeService.Text> texts) {
         List<FileEdit> edits =
                 texts.stream().map(each -> toItem(environment, change, each)).toList();
@@ -220,7 +220,7 @@ final class ChangeReleases {
                 status);
     }
 
-    /** Returns what the running instances say about an open change. */
+    /** Collects the votes of the running instances on an open change, as a dry run. */
     DryRunVote voteOnDryRun(Held held) {
         List<Bytes> texts = stored.texts(held.environment(), held.change());
         List<FileEdit> edits = pipeline.rebase(items(held.environment(), held.change(), texts));
@@ -246,7 +246,7 @@ final class ChangeReleases {
         return audit.recordFiles(who, "file.change", releases, "change " + released.id() + ": " + released.message());
     }
 
-    /** Brings every edit to the instances by one rollout; the change is released when that commits. */
+    /** Starts one rollout for all edits. The change is released when the rollout commits. */
     RolloutRecord rollOut(String environment, Supplier<Held> change, String who, RolloutRequest how) {
         return rollouts.start(environment, how, () -> load(change, who), who);
     }

@@ -96,7 +96,7 @@ public final class ChangeRollback {
                             + " if it still needs a rollback, run: attune rollback " + file + " RELEASE");
     }
 
-    /** A change that its rollout returns can be released again, which needs its contents. */
+    /** If its rollout is rolled back, the change can be released again, which needs its contents. */
     private static List<Operation> storeTexts(
             String environment, String id, List<FileEdit> items, List<FileSnapshot> files) {
         List<Operation> writes = new ArrayList<>();

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Changes over HTTP. */
+/** The HTTP routes for changes. */
 public final class ChangeRoutes implements Routes {
     private static final String CHANGES = "/api/v1/envs/{env}/changes";
     private static final String CHANGE = CHANGES + "/{change}";

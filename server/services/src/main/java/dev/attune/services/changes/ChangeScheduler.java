@@ -59,7 +59,7 @@ final class ChangeScheduler {
             releases.release(() -> readIfStillDue(due), held.change().author() + " (scheduled)");
             LOG.info("event=scheduled-release environment={} change={}", due.environment(), due.id());
         } catch (AttuneException e) {
-            // A passing failure leaves the change scheduled, and the next run tries again.
+            // A transient failure leaves the change scheduled, and the next run tries again.
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
             recordRefusal(due, e);
         }

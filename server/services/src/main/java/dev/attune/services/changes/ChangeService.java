@@ -51,8 +51,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes: written, reviewed, released and rolled back as a whole. Callers must be allowed to do to every file of a change
- * what they do to it: else it looks as if it were not there. Each step bears their name. Thread-safe; blocks.
+ * Creates, reviews, releases and rolls back changes, each as a whole. A caller needs the permission on every file of a
+ * change, and lists omit the changes that the caller may not read. Each step is recorded under the caller's name.
+ * Thread-safe; blocks.
  */
 public final class ChangeService {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeService.class);
@@ -85,7 +86,7 @@ public final class ChangeService {
     }
 
     /**
-     * An edit with its text, empty for one that deletes, and the text's {@link Document#suppliedSecrets}.
+     * An edit with its content (empty for a deletion) and the content's {@link Document#suppliedSecrets}.
      *
      * @param plaintext whether to leave an unmarked value in plaintext although it replaces a secret
      */
@@ -106,7 +107,7 @@ public final class ChangeService {
     }
 
     /**
-     * Writes a draft; every text is checked as if it were released.
+     * Creates a draft. Each content is validated as for a release.
      *
      * @param rollout the rollout that the approvals are to cover; null for the default
      */
@@ -119,7 +120,7 @@ public final class ChangeService {
         return create(caller, environment, message, given, rollout, List.of());
     }
 
-    /** Writes a draft of what others have written, who then may not approve it. */
+    /** Creates a draft with coauthors, who may not approve it. */
     public Change create(
             Principal caller,
             String environment,
@@ -132,7 +133,7 @@ public final class ChangeService {
         return storeDraft(caller, environment, change, texts, new ReleasePlan(rollout, 0, false, null, null));
     }
 
-    /** Writes a draft that is to be released by the default strategy. */
+    /** Creates a draft that is to be released by the default strategy. */
     public Change create(Principal caller, String environment, String message, List<Text> given) {
         return create(caller, environment, message, given, null);
     }
@@ -279,7 +280,7 @@ public final class ChangeService {
     }
 
     /**
-     * Which changes to list.
+     * A filter for listing changes.
      *
      * @param states empty for any
      * @param before the id of a change; only older ones are listed. Empty to begin with the newest
@@ -291,7 +292,9 @@ public final class ChangeService {
         }
     }
 
-    /** @param before what the next page begins behind; empty for the last one */
+    /**
+     * @param before the cursor for the next page; empty on the last page
+     */
     public record Page(List<Change> changes, String before) {}
 
     /** Returns a page of the changes that the caller may see, newest first. */
@@ -313,7 +316,7 @@ public final class ChangeService {
                 .toList();
     }
 
-    /** One change. Fails with {@code NOT_FOUND}. */
+    /** Returns a change. Fails with {@code NOT_FOUND}. */
     public Change get(Principal caller, String environment, String id) {
         return held(caller, Verb.READ, environment, id).change();
     }
@@ -376,7 +379,7 @@ public final class ChangeService {
         return held.digest(stored.texts(held.environment(), held.change()));
     }
 
-    /** Asks for approval. */
+    /** Submits a change for approval. */
     public Change submit(Principal caller, String environment, String id) {
         Held held = held(caller, Verb.EDIT, environment, id);
         return stored.step(
@@ -421,7 +424,6 @@ public final class ChangeService {
                 : Optional.empty();
     }
 
-    /** Rejects a change. */
     public Change reject(Principal caller, String environment, String id, String why) {
         return step(caller, Verb.APPROVE, environment, id, "change.reject", (flow, change) -> flow.reject(change, why));
     }
@@ -468,7 +470,7 @@ public final class ChangeService {
         return stored.step(held(caller, verb, environment, id), caller.name(), action, step);
     }
 
-    /** Returns what the running instances say about an open change. They run only checks without side effects. */
+    /** Collects the votes of the running instances on an open change. They run only checks without side effects. */
     public DryRunVote voteOnDryRun(Principal caller, String environment, String id) {
         Held held = held(caller, Verb.READ, environment, id);
         if (!held.change().state().isOpen())
@@ -481,7 +483,7 @@ public final class ChangeService {
         return releases.release(() -> held(caller, Verb.RELEASE, environment, id), caller.name());
     }
 
-    /** Releases an open change now, past approvals and freezes. The reason is audited and announced. */
+    /** Releases an open change now, bypassing approvals and freezes. The reason is audited and announced. */
     public Delivered<Change> releaseInEmergency(Principal caller, String environment, String id, String reason) {
         caller.require(List.of(Verb.RELEASE, Verb.EMERGENCY), environment, "", "");
         if (reason.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
@@ -538,7 +540,7 @@ public final class ChangeService {
         return rollback.run(() -> held(caller, Verb.ROLLBACK, environment, id), freshId(), caller.name(), message);
     }
 
-    /** The change, when the caller may do this to every file of it. */
+    /** Reads a change, and requires the caller to have the permission on each of its files. */
     private Held held(Principal caller, Verb verb, String environment, String id) {
         caller.require(List.of(verb), environment, "", "");
         Held held = stored.held(environment, id);
@@ -550,7 +552,7 @@ public final class ChangeService {
         return held;
     }
 
-    /** Releases what is due; for the server itself, which asks about once a second. */
+    /** Releases the scheduled changes that are due. The leader calls this about once a second. */
     public void releaseDue() {
         scheduler.releaseDue();
     }

@@ -35,7 +35,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Changes as they are stored, and their steps: each is a transaction that nobody else took one before. */
+/**
+ * Reads and writes stored changes. Each state transition is a transaction that fails if the change was modified
+ * concurrently.
+ */
 final class StoredChanges {
     private static final String DUE = "change-due/";
 
@@ -48,10 +51,10 @@ final class StoredChanges {
     }
 
     /**
-     * A change as read, with what guards its next step.
+     * A change as it was read, with the revisions that its next write must still find.
      *
      * @param rules the settings of the environment, with the approvals that the applications of the change need
-     * @param emergency the reason to release it past approvals and freezes; otherwise null
+     * @param emergency the reason to release it bypassing approvals and freezes; otherwise null
      */
     record Held(
             String environment,
@@ -127,14 +130,14 @@ final class StoredChanges {
                             + environment + " " + change.id());
         }
 
-        /** That the change and the rules are as they were read. */
+        /** Returns the conditions that the change and the environment's settings are unchanged. */
         List<Compare> unchanged() {
             return List.of(
                     Compare.modRevisionIs(Change.key(environment, change.id()), revision),
                     Compare.modRevisionIs(EnvironmentSettings.key(environment), rulesRevision));
         }
 
-        /** Writes the change as it is next, and when it is due. */
+        /** Returns the operations that store the change's next state and update its schedule. */
         List<Operation> next(Change next) {
             List<Operation> writes = new ArrayList<>();
             writes.add(Operation.Put.of(Change.key(environment, next.id()), next.encode()));
@@ -152,7 +155,7 @@ final class StoredChanges {
                 String.format(Locale.ROOT, "%s%015d/%s/%s", DUE, change.dueMillis(), environment, change.id()));
     }
 
-    /** One change. Fails with {@code NOT_FOUND}. */
+    /** Reads a change. Fails with {@code NOT_FOUND}. */
     Held held(String environment, String id) {
         List<Operation> ranges = List.of(
                 Operation.Range.of(KeyRange.key(Change.key(environment, id))),
@@ -225,7 +228,7 @@ final class StoredChanges {
         });
     }
 
-    /** The texts of a change in the order of its edits. */
+    /** Returns the file contents of a change, in the order of its edits. */
     List<Bytes> texts(String environment, Change change) {
         List<Bytes> keys = new ArrayList<>();
         for (int i = 0; i < change.edits().size(); i++) keys.add(Change.textKey(environment, change.id(), i));
@@ -235,10 +238,10 @@ final class StoredChanges {
         return texts;
     }
 
-    /** A planned release that may be due. */
+    /** A scheduled release. */
     record Due(long atMillis, String environment, String id) {}
 
-    /** What is planned, soonest first. */
+    /** Returns all scheduled releases, earliest first. */
     List<Due> due() {
         return reads.range(KeyRange.prefix(SystemKeys.of(DUE)), ReadLevel.STALE).stream()
                 .map(each -> each.key().toUtf8().split("/", -1))
@@ -246,12 +249,12 @@ final class StoredChanges {
                 .toList();
     }
 
-    /** Takes a change one step further. Fails with {@code CONFLICT} when somebody else did meanwhile. */
+    /** Commits a state transition. Fails with {@code CONFLICT} if the change was modified concurrently. */
     Change step(Held held, String who, String action, BiFunction<ChangeFlow, Change, Change> step) {
         return step(held, who, action, step, List.of());
     }
 
-    /** Takes a change one step further, with additional operations in the same transaction. */
+    /** Commits a state transition, with additional operations in the same transaction. */
     Change step(
             Held held,
             String who,
@@ -266,7 +269,7 @@ final class StoredChanges {
         return next;
     }
 
-    /** Writes when the change is as it was read. */
+    /** Writes if the change is unchanged, and otherwise fails with {@code CONFLICT}. */
     void run(Held held, List<Operation> writes) {
         runIf(held.unchanged(), writes);
     }

@@ -54,7 +54,7 @@ public final class ImportSchemaChecker {
     private final Map<Coordinate, Supplier<Document>> changed = new HashMap<>();
     private final Set<Coordinate> deleted = new HashSet<>();
     private final Set<FileName> consulted = new HashSet<>();
-    // The part of them that the file being checked depends on.
+    // The consulted files that the file being checked depends on.
     private final Set<FileName> dependencies = new HashSet<>();
     private final Set<String> changedApplications = new HashSet<>();
     private final Set<String> clusters = new TreeSet<>();

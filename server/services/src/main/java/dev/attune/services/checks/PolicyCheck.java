@@ -37,8 +37,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks policies against what they are about, before they are saved: their keys are there, the file's schema takes
- * every value that they may set, and no other policy owns a key by itself. Thread-safe; blocks.
+ * Validates policies before they are saved: their keys must exist, the file's schema must accept the values that they
+ * may set, and no other automatic policy may own the same key. Thread-safe; blocks.
  */
 final class PolicyCheck {
     private final KeyspaceClient store;
@@ -55,7 +55,7 @@ final class PolicyCheck {
         this.schemas = schemas;
     }
 
-    /** Fails with {@code INVALID_ARGUMENT}, the policy and the field. */
+    /** Fails with {@code INVALID_ARGUMENT} and a message that names the policy and the field. */
     void check(FileSnapshot snapshot, String text, PendingFiles pending) {
         Map<Coordinate, Bytes> contents = new HashMap<>(pending.contents());
         contents.put(snapshot.file(), Bytes.utf8(text));
@@ -192,7 +192,7 @@ final class PolicyCheck {
         }
     }
 
-    /** A key that is not in the file must be known to its schema; one with a range must be a number. */
+    /** Requires that the key is in the file, unless the file has a schema. A key with a range must be a number. */
     private static void requireKey(TuningPolicy policy, String key, Map<String, String> keys, boolean ruled) {
         String value = keys.get(key);
         if (value == null && !ruled)
@@ -213,7 +213,7 @@ final class PolicyCheck {
 
     private record WantedValue(String key, Setting value) {}
 
-    /** The values at the ends of what the policy may set. */
+    /** Returns the values to validate: the ends of the policy's range, and the values of its threshold steps. */
     private static List<Setting> settable(TuningPolicy policy, int index) {
         List<Setting> values = new ArrayList<>();
         if (index < policy.action().ranges().size()) {

@@ -24,15 +24,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks texts against the schema that their file names; schemas stay compiled. Callable from any thread. */
+/** Validates contents against the schema in their file's settings, and caches compiled schemas. Thread-safe. */
 final class Schemas {
     private static final int KEPT_MAX = 64;
 
     private final Cache<String, FileSchema> compiled = Caches.createSoft(KEPT_MAX);
 
     /**
-     * Returns the compares that hold while the schema is still the one that was checked. Fails with {@code
-     * INVALID_ARGUMENT} when the text does not fit, or is itself a schema that is none.
+     * Returns the conditions under which the schema is unchanged. Fails with {@code INVALID_ARGUMENT} if the content
+     * violates the schema, or is itself an invalid schema.
      */
     List<Compare> check(FileSnapshot snapshot, Document text, PendingFiles pending) {
         Coordinate file = snapshot.file();

@@ -7,30 +7,30 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Operations on the cluster; any node takes them and sends them on to the leader. Callable from any thread; all but
- * {@link #writeBackup} never block.
+ * Operations on the server cluster. Any node accepts them, and forwards membership and leadership changes to the
+ * leader. Thread-safe; only {@link #writeBackup} blocks.
  */
 public interface ClusterOperations {
     ClusterStatus status();
 
-    /** Asks every member how it is; those that do not answer are left out. */
+    /** Queries the health of every member. Members that do not respond are omitted. */
     CompletableFuture<Map<MemberId, MemberHealth>> health();
 
-    /** Adds a member that follows without a vote; it must be started with {@code --join}. */
+    /** Adds a non-voting member, which must be started with {@code --join}. */
     CompletableFuture<Void> addLearner(Member member);
 
-    /** The same for one that will vote and keeps no data; refused unless the cluster agrees by Paxos. */
+    /** Adds a witness, which will vote and stores no data. Refused unless the cluster uses Paxos. */
     CompletableFuture<Void> addWitness(Member member);
 
-    /** Gives a learner that has caught up a vote. */
+    /** Promotes a learner that has caught up to a voter. */
     CompletableFuture<Void> promote(MemberId member);
 
-    /** Takes a member out for good; its id is never used again. */
+    /** Removes a member permanently. Its id is never reused. */
     CompletableFuture<Void> remove(MemberId member);
 
-    /** Hands leadership over; completes once the old leader no longer leads. */
+    /** Transfers leadership, and completes once the old leader has stepped down. */
     CompletableFuture<Void> transferLeadership(MemberId to);
 
-    /** Writes everything as of one revision, with its checksum; blocks the calling thread until it is written. */
+    /** Writes a checksummed backup of the state at one revision. Blocks until it is written. */
     void writeBackup(OutputStream out) throws IOException;
 }

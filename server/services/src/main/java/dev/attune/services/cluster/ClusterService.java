@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The cluster for callers; what they do to it is recorded in their name. Thread-safe; blocks. */
+/** Runs cluster operations for callers, with permission checks and audit records. Thread-safe; blocks. */
 public final class ClusterService {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterService.class);
 
@@ -29,19 +29,19 @@ public final class ClusterService {
         this.audit = audit;
     }
 
-    /** What this node knows of it at the moment. */
+    /** Returns this node's current view of the cluster. */
     public ClusterStatus status(Principal caller) {
         caller.require(Permission.READ);
         return cluster.status();
     }
 
-    /** How every member is that answers. */
+    /** Returns the health of each member that responds. */
     public Map<MemberId, MemberHealth> health(Principal caller) {
         caller.require(Permission.READ);
         return Futures.await(cluster.health());
     }
 
-    /** Adds a learner, or a witness, that will vote and keeps no data. */
+    /** Adds a learner, or a witness (which will vote and stores no data). */
     public void add(Principal caller, Member member, boolean witness) {
         recorded(caller, "member.add", member.id(), () -> {
             if (witness) {
@@ -52,7 +52,7 @@ public final class ClusterService {
         });
     }
 
-    /** Gives a learner that has caught up a vote. */
+    /** Promotes a learner that has caught up to a voter. */
     public void promote(Principal caller, MemberId member) {
         recorded(caller, "member.promote", member, () -> Futures.await(cluster.promote(member)));
     }
@@ -99,7 +99,6 @@ public final class ClusterService {
                         .contains(health.upkeep().notReady());
     }
 
-    /** Hands leadership over. */
     public void transferLeadership(Principal caller, MemberId to) {
         recorded(caller, "leader.transfer", to, () -> Futures.await(cluster.transferLeadership(to)));
     }
@@ -109,7 +108,7 @@ public final class ClusterService {
         audit.around(caller.name(), action, member.value(), step);
     }
 
-    /** Writes everything as of one revision; blocks the calling thread meanwhile. */
+    /** Writes a backup of the state at one revision, and blocks until it is written. */
     @FunctionalInterface
     public interface Backup {
         void write(OutputStream out) throws IOException;

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What one node knows of its cluster at one moment.
+ * One node's view of its cluster at one moment.
  *
- * @param clusterId identity of the data, sent to clients so that they notice another cluster (S5); empty before the
- *     cluster was initialised
- * @param networkId what members name each other before they talk
+ * @param clusterId identifies the data, so that clients notice when they reach another cluster; empty before the
+ *     cluster is initialized
+ * @param networkId the id that members exchange when they connect
  * @param log this node's view of the log
  * @param revision this node's newest revision
- * @param stateHash hash of this node's state, equal on all members at the same applied index (G8)
- * @param members every member's addresses, as far as known
+ * @param stateHash the hash of this node's state, equal on all members at the same applied index
+ * @param members the known addresses of the members
  * @param drained the members that an administrator has drained
- * @param alarms what needs an operator; empty when nothing does
+ * @param alarms the problems that need an operator; empty if there are none
  */
 public record ClusterStatus(
         String clusterId,

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a member is reached; kept in the store under {@code \0member/<id>}.
+ * The addresses of a member, stored under {@code \0member/<id>}.
  *
  * @param peerAddress {@code host:port} that other members connect to
  * @param apiAddress {@code host:port} that clients connect to; empty until the member has stored it
@@ -35,17 +35,16 @@ public record Member(MemberId id, String peerAddress, String apiAddress, Placeme
         this(id, peerAddress, apiAddress, Placement.NONE);
     }
 
-    /** The part of the key space that members lie in. */
+    /** Returns the key prefix of all member records. */
     public static Bytes folder() {
         return SystemKeys.of(FOLDER);
     }
 
-    /** The key of a member's record. */
     public static Bytes key(MemberId id) {
         return SystemKeys.of(FOLDER + id);
     }
 
-    /** The member that a record's key names. */
+    /** Returns the id of the member that a record's key names. */
     public static MemberId idOfKey(Bytes key) {
         return new MemberId(key.toUtf8().substring(1 + FOLDER.length()));
     }
@@ -67,7 +66,6 @@ public record Member(MemberId id, String peerAddress, String apiAddress, Placeme
         return in.remaining() == 0 ? 0 : in.varint();
     }
 
-    /** Reads a record. */
     public static Member of(Bytes key, Bytes value) {
         return read(idOfKey(key), new Decoder(value));
     }
@@ -80,7 +78,7 @@ public record Member(MemberId id, String peerAddress, String apiAddress, Placeme
                 id, in.text(), in.text(), in.remaining() == 0 ? Placement.NONE : new Placement(in.text(), in.bool()));
     }
 
-    /** The address of a {@code host:port}, not yet looked up; fails with {@code INVALID_ARGUMENT}. */
+    /** Parses {@code host:port} without resolving the host. Fails with {@code INVALID_ARGUMENT}. */
     public static InetSocketAddress parse(String address) {
         Matcher matcher = ADDRESS.matcher(address);
         if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65535)

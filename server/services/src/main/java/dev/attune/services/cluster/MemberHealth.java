@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a member is, as it says itself.
+ * The health that a member reports about itself.
  *
- * @param appliedIndex up to which entry of the log it has applied
+ * @param appliedIndex the index of the last log entry that it has applied
  * @param revision its newest revision
- * @param stateHash hash of its state, equal on all members at the same applied index
- * @param diskFreeBytes what is left where its data lies
- * @param diskBytes how large that disk is
- * @param version of its program
- * @param instances how many are connected to it
+ * @param stateHash the hash of its state, equal on all members at the same applied index
+ * @param diskFreeBytes the free space on its data disk
+ * @param diskBytes the size of that disk
+ * @param version its version of Attune
+ * @param instances the number of instances connected to it
  */
 public record MemberHealth(
         long appliedIndex,
@@ -24,11 +24,11 @@ public record MemberHealth(
         int instances,
         Upkeep upkeep) {
     /**
-     * What an operator has to look after. Times are milliseconds since 1970.
+     * The conditions that may need an operator's attention. Times are in epoch milliseconds.
      *
-     * @param clockMillis what its clock shows
+     * @param clockMillis its current wall-clock time
      * @param notReady why it does not serve; empty when it does
-     * @param certificateEndsMillis when the first of its certificates ends; 0 without any
+     * @param certificateEndsMillis the earliest expiry time of its certificates; 0 without any
      * @param secretKeys the fingerprints of its encryption keys; empty when unknown
      * @param refusingHosts the number of hosts whose clients refuse this restored cluster
      * @param missingKeys the IDs of the encryption keys that current releases need and it lacks
@@ -67,16 +67,16 @@ public record MemberHealth(
         /** The value of {@code notReady} until a member has the writes that it missed before its start. */
         public static final String CATCHING_UP = "it is catching up with the leader";
 
-        /** Of a node that is starting, or whose release does not tell. */
+        /** The value for a node that is starting, or whose version does not report these fields. */
         public static final Upkeep UNKNOWN = new Upkeep(0, "", 0, Backups.NONE);
     }
 
     /**
-     * The backups that a member saves by itself.
+     * The status of a member's automatic backups.
      *
-     * @param everyMillis 0 when it saves none
-     * @param newestMillis when the newest was made; 0 for never
-     * @param problem why the last try failed; empty when it did not
+     * @param everyMillis the interval; 0 if they are disabled
+     * @param newestMillis the time of the newest backup; 0 for none
+     * @param problem why the last attempt failed; empty if it succeeded
      */
     public record Backups(long everyMillis, long newestMillis, String problem) {
         public static final Backups NONE = new Backups(0, 0, "");

@@ -34,7 +34,7 @@ public final class InlineReads {
         try {
             return CompletableFuture.completedFuture(read.get());
         } catch (AbortedException e) {
-            // The read is repeated below.
+            // The read is retried below.
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         } finally {

@@ -5,9 +5,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Runs tasks one at a time and in order on borrowed threads. */
+/** Runs tasks one at a time and in order, on the threads of a shared pool. */
 public final class OrderedExecutor implements Executor {
-    // After so many tasks the thread is given back, so that one busy lane does not starve the others.
+    // The thread returns to the pool after this many tasks, so that one busy executor does not starve the others.
     private static final int TURN = 64;
 
     private final Executor workers;
@@ -55,7 +55,7 @@ public final class OrderedExecutor implements Executor {
         try {
             task.run();
         } catch (RuntimeException e) {
-            // The boundary of the lane: what one task breaks must not stop those behind it.
+            // A failed task must not stop the tasks after it.
             onFailure.accept(e);
         }
     }

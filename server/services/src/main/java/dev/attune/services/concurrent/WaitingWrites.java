@@ -41,8 +41,9 @@ public final class WaitingWrites {
     }
 
     /**
-     * Claims files for a write until {@code done} completes, so that this node's writers of a file do not all ask the instances and then
-     * conflict. If another write has one of the files, claims nothing and returns the end of that write.
+     * Claims files for a write until {@code done} completes, so that this node's writers of a file do not all request
+     * votes and then conflict. If another write has one of the files, claims nothing and returns a future that
+     * completes with that write.
      */
     public synchronized Optional<CompletableFuture<Boolean>> claim(
             List<Coordinate> files, CompletableFuture<Boolean> done) {

@@ -46,7 +46,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Chooses how a write reaches the instances, and makes the writers of a file take turns. Thread-safe; blocks. */
+/** Chooses how a write reaches the instances, and serializes the writers of a file. Thread-safe; blocks. */
 public final class CheckedDelivery implements InstanceDelivery {
     // With a vote and its reports after it, a response still comes within the ten seconds that released clients allow.
     private static final long TURN_MILLIS = 4_000;
@@ -201,7 +201,7 @@ public final class CheckedDelivery implements InstanceDelivery {
         }
     }
 
-    /** Waits for an earlier write, and returns the exception that repeats the attempt or refuses the write. */
+    /** Waits for an earlier write, and returns the exception that retries the attempt or refuses the write. */
     private static RuntimeException endAttemptAfter(StoreView view, CompletableFuture<Boolean> earlier) {
         long left = Math.max(0, TURN_MILLIS - view.elapsedMillis());
         if (Futures.await(earlier.completeOnTimeout(false, left, TimeUnit.MILLISECONDS))) return view.outdated();

@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One attempt of a checked write: it asks the instances, commits, and waits for their reports. Not thread-safe; blocks. */
+/**
+ * One attempt of a checked write: it collects the instances' votes, commits, and waits for their reports. Not
+ * thread-safe; blocks.
+ */
 final class CheckedWrite {
     private static final Logger LOG = LoggerFactory.getLogger(CheckedWrite.class);
     private static final long FIRST_VOTE_MILLIS = 30_000;
@@ -86,7 +89,10 @@ final class CheckedWrite {
         return RequestMemory.runShared(() -> awaitOutcome(votes, revision));
     }
 
-    /** An urgent write is the way past a hung instance, so it waits only briefly. So does one that silence cannot refuse. */
+    /**
+     * An urgent write must get past a hung instance, so it waits only briefly. So does a write that missing votes
+     * cannot refuse.
+     */
     private VoteTimeouts chooseTimeouts() {
         long others = plan.lostAfterMillis();
         long first = order.isUrgent() ? 0 : refusesSilence() ? FIRST_VOTE_MILLIS : RESPONSE_MILLIS;

@@ -89,7 +89,7 @@ final class OpenWrites {
     }
 
     /**
-     * What became of a record.
+     * The outcome of resolving a record.
      *
      * @param found false if somebody else had deleted it
      * @param rollout null unless it became a rollout. It does not if later writes have replaced all its releases
@@ -107,7 +107,7 @@ final class OpenWrites {
                 conditions.addAll(each.part().compares());
                 writes.addAll(each.part().writes());
             });
-            // A full list must not keep a write from its outcome.
+            // A reached list limit must not prevent a write from being resolved.
             if (!store.runWithoutListLimit(new Operation.Txn(conditions, writes, List.of()))
                     .succeeded()) throw view.outdated();
             return new Result(true, start.map(WriteRollouts.Start::id).orElse(null));

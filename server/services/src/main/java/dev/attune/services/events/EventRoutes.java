@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Notices as a stream of server-sent events. */
+/** The HTTP route that streams notices as server-sent events. */
 public final class EventRoutes implements Routes {
     private final Notices notices;
 
@@ -46,7 +46,7 @@ public final class EventRoutes implements Routes {
                     Keyspace.Watch watch = notices.watch(request.principal(), from, new Teller(stream));
                     stream.onRoom(watch::resume);
                     stream.onClose(watch::close);
-                    // Tells at once from which revision on the client is complete.
+                    // Immediately reports the revision up to which the client is up to date.
                     watch.requestProgress();
                 })
                 .now();

@@ -26,13 +26,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Short notices of what is different since a revision, for whoever shows it: which file, change, rollout, decision,
- * settings or application's instances to read again. A caller gets those of what it may see.
+ * Produces notices, which name a file, change, rollout, decision, environment settings or application's instances that
+ * a user interface should reload. Callers get notices only for what they may read.
  *
- * <p>Callable from any thread; never blocks.
+ * <p>Thread-safe; never blocks.
  */
 public final class Notices {
-    /** From the first to the last kind of record that notices are made of. */
+    /** The smallest key range that covers every kind of record that produces notices. */
     private static final KeyRange WATCHED = new KeyRange(
             SystemKeys.of("change/"), KeyRange.prefix(SystemKeys.of("tuned/")).end());
 
@@ -44,17 +44,17 @@ public final class Notices {
 
     /** Receives events on a server thread; must not block. After false, the event is offered again after the watch resumes. */
     public interface Listener {
-        /** The notices of one revision. */
+        /** Receives the notices of one revision. */
         boolean changed(long revision, Set<Notice> notices);
 
-        /** Everything up to this revision was delivered. */
+        /** Reports that everything up to this revision was delivered. */
         boolean complete(long revision);
 
-        /** No further event follows; what happened since the last revision has to be read. */
+        /** Reports that the watch has ended. The client must reload whatever changed after the last revision. */
         boolean cancelled(WatchMessage.Cancelled why);
     }
 
-    /** Tells what happens from a revision on; from now on for 0. */
+    /** Watches for notices, starting at a revision. 0 means only future changes. */
     public Keyspace.Watch watch(Principal caller, long from, Listener listener) {
         caller.require(Permission.KNOWN);
         return keyspace.watch(WatchSpec.of(WATCHED, from), message -> {
@@ -73,7 +73,7 @@ public final class Notices {
         try {
             return notice(rights, event);
         } catch (RuntimeException e) {
-            // A newer member may write what this one cannot read, and the thread is that of every watch.
+            // A newer member may write records that this one cannot decode, and all watches share this thread.
             return Optional.empty();
         }
     }
@@ -81,7 +81,7 @@ public final class Notices {
     private static Optional<Notice> notice(FilePermissions rights, Event event) {
         KeyValue changed = event.keyValue();
         String[] path = changed.key().toUtf8().split("/", -1);
-        // What retention deletes is not news. An instance that has left is.
+        // Ignore deletions, which come from retention, unless an instance has disconnected.
         if (event.isDelete() && !path[0].startsWith("\0instance")) return Optional.empty();
         return switch (path[0].substring(1)) {
             case "file" -> file(rights, changed);

@@ -5,26 +5,27 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * The protocol of another server, whose clients connect to this one unchanged. It translates calls of the {@link Services}
- * and holds no rule of its own. Implementations are found as services of this type.
+ * A compatibility API: the protocol of another server, whose clients connect to Attune unchanged. It only translates
+ * requests into calls of the {@link Services}, and has no business rules. Implementations are loaded by
+ * {@link java.util.ServiceLoader}.
  */
 public interface ForeignProtocol {
-    /** What {@code --facade} calls it. */
+    /** Returns the name used in {@code --facade}. */
     String name();
 
-    /** Returns where its clients expect it by default. */
+    /** Returns the port that its clients use by default. */
     int defaultPort();
 
-    /** The settings that {@code --facade} takes for it, each with what holds when it is not given. */
+    /** Returns the settings that {@code --facade} accepts for this protocol, with their defaults. */
     Map<String, String> settings();
 
     /**
-     * What it serves: for each of its listeners the routes, by how much its port is above the main one's, which is 0. The
-     * root of each table is a {@link dev.attune.http.Facade}, which says how callers show who they are and how they
-     * are refused; callers without a credential are for its authoriser to name, since they may have been given rights.
+     * Returns the routes of each listener, by its offset from the main port (0 for the main listener). The root of each
+     * table is a {@link dev.attune.http.Facade}, which defines how credentials are read and how errors are sent. The
+     * authorizer decides on callers without a credential, because they may have been granted permissions.
      *
      * @param settings a value for each of {@link #settings}
-     * @throws IllegalArgumentException when a value is not allowed, with a message for whoever starts the node
+     * @throws IllegalArgumentException if a value is invalid, with a message for the operator
      */
     SortedMap<Integer, RouteTable> serve(Map<String, String> settings, Services services);
 }

@@ -19,9 +19,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * What a foreign protocol calls: the services of REST and the SDK's sessions.
+ * The services that a compatibility API calls. REST and the SDK's sessions use the same ones.
  *
- * @param authorizer knows the holders of tokens, and which rights callers without a credential have
+ * @param authorizer authenticates tokens, and determines the permissions of callers without a credential
  */
 public record Services(
         Authorizer authorizer,
@@ -70,7 +70,7 @@ public record Services(
         return host.streams();
     }
 
-    /** The same for callers who are known by another authoriser. */
+    /** Returns a copy that uses another authorizer. */
     public Services withAuthorizer(Authorizer other) {
         return new Services(
                 other, accessKeys, keys, files, publisher, canaries, changes, settings, subscriptions, instances, host);

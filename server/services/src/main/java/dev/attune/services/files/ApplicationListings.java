@@ -14,7 +14,10 @@ import dev.attune.services.keyspace.ReadLevel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists an application's files, once for a fleet that asks at one revision. Checks no rights. Safe for all threads. */
+/**
+ * Lists an application's files, and caches the listing so that a fleet that reads at one revision shares it. Checks no
+ * permissions. Thread-safe.
+ */
 final class ApplicationListings {
     private static final int KEPT_MAX = 64;
     private static final int KEPT_FILES_MAX = 256;

@@ -7,9 +7,9 @@ import dev.attune.model.kv.KeyValue;
 import java.util.function.Function;
 
 /**
- * Small values that hardly change and are read with every write, decoded once for each change. Safe for all threads.
+ * Caches the decoded form of small values that rarely change but are read with every write. Thread-safe.
  *
- * @param <T> what they stand for
+ * @param <T> the decoded type
  */
 final class DecodedCache<T> {
     private static final int KEPT_MAX = 4_096;

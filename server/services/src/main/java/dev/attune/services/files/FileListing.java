@@ -4,9 +4,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.model.config.Coordinate;
 import java.util.List;
 
-/**
- * The files of an application at one revision, without their texts, by cluster and name.
- */
+/** The files of an application at one revision, without their contents, ordered by cluster and name. */
 public record FileListing(long revision, List<Entry> files) {
     public FileListing {
         files = List.copyOf(files);

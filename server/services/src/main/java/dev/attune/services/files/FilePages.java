@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers one page of an environment's files. Not thread-safe. */
+/** Collects one page of an environment's files. Not thread-safe. */
 final class FilePages {
     private final KeyspaceClient reads;
     private final FilePermissions rights;

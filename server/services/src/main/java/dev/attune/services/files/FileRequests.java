@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What requests on files have in common: their address, their reason and their base. */
+/** Declares and parses the parameters that file requests share, such as the file's address and the message. */
 public final class FileRequests {
     /** Path of an application's files. */
     public static final String FILES = "/api/v1/envs/{env}/apps/{app}/files";
@@ -29,7 +29,7 @@ public final class FileRequests {
         return route.query("cluster", "cluster of the file; default when absent");
     }
 
-    /** With the parameters that say which instance is meant. */
+    /** Adds the query parameters that describe an instance. */
     public static Route asInstance(Route route) {
         return route.query("instance", "id of the instance")
                 .query("cluster", "where the instance's lookup starts; default when absent")
@@ -46,7 +46,7 @@ public final class FileRequests {
         return checked(() -> Bytes.wrap(Base64.getDecoder().decode(base64)));
     }
 
-    /** The instance that {@link #asInstance} describes. */
+    /** Parses the parameters that {@link #asInstance} declares. */
     public static InstanceSpec instance(Request request) {
         Map<String, String> labels = new LinkedHashMap<>();
         for (String each : request.query("labels").orElse("").split(",", InstanceSpec.LABELS_MAX + 1)) {
@@ -74,7 +74,7 @@ public final class FileRequests {
         throw invalid("dataCenter, dataCentre: different values (expected: only one of them)");
     }
 
-    /** The file that the path and the cluster parameter name. */
+    /** Returns the file that the path and the cluster parameter name. */
     public static Coordinate coordinate(Request request) {
         return checked(() -> new Coordinate(
                 request.path("env"),
@@ -88,14 +88,14 @@ public final class FileRequests {
         return checked(() -> Names.requireFile("file", Names.fromSegment(request.path("file"))));
     }
 
-    /** Whether the caller wants it done in spite of what speaks against it. */
+    /** Returns the {@code force} parameter, which overrides safety checks. */
     public static boolean force(Request request) {
         String force = request.query("force").orElse("false");
         if (force.equals("true") || force.equals("false")) return force.equals("true");
         throw invalid("force: not understood (expected: true or false)");
     }
 
-    /** The reason given, of bounded length. */
+    /** Returns the {@code message} parameter, after checking its length. */
     public static String message(Request request) {
         return message(request.query("message").orElse(""));
     }
@@ -107,12 +107,14 @@ public final class FileRequests {
         return text;
     }
 
-    /** A name out of a path. */
+    /** Validates a name from a request. Fails with {@code INVALID_ARGUMENT}. */
     public static String name(String what, String value) {
         return checked(() -> Names.require(what, value));
     }
 
-    /** Makes a value out of what a caller sent; what it refuses is the caller's mistake. */
+    /**
+     * Builds a value from request input, and converts an {@link IllegalArgumentException} to {@code INVALID_ARGUMENT}.
+     */
     public static <T> T checked(Supplier<T> make) {
         try {
             return make.get();
@@ -121,7 +123,7 @@ public final class FileRequests {
         }
     }
 
-    /** The failure of a request that is malformed. */
+    /** Returns the exception for a malformed request. */
     public static AttuneException invalid(String message) {
         return new AttuneException(ErrorCode.INVALID_ARGUMENT, message);
     }

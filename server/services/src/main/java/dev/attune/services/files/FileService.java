@@ -47,10 +47,10 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; blocks.
  */
 public final class FileService {
-    /** Largest text of a file, over whatever protocol it comes, in bytes. */
+    /** The maximum size of a file's content in bytes, for all protocols. */
     public static final int TEXT_BYTES_MAX = Release.TEXT_BYTES_MAX;
 
-    /** Most releases of one page of history. */
+    /** The maximum number of releases in a page of history. */
     public static final int PAGE_MAX = 100;
 
     private final KeyspaceClient reads;
@@ -91,7 +91,7 @@ public final class FileService {
                 .formatOf(file.file());
     }
 
-    /** The current release. Fails with {@code NOT_FOUND}. */
+    /** Returns the current release. Fails with {@code NOT_FOUND}. */
     public FileView read(Principal caller, Coordinate file, ReadLevel level) {
         caller.require(file, Verb.READ);
         Found found = pointer(file, level);
@@ -100,7 +100,7 @@ public final class FileService {
         return new FileView(stored.release(), stored.formatOf(file.file()), pointer, found.revision);
     }
 
-    /** Release {@code number}, current or not, also of a deleted file. Fails with {@code NOT_FOUND}. */
+    /** Returns any release of a file, even of a deleted one. Fails with {@code NOT_FOUND}. */
     public FileView read(Principal caller, Coordinate file, long number, ReadLevel level) {
         caller.require(file, Verb.READ);
         Found found = pointer(file, level);
@@ -110,9 +110,11 @@ public final class FileService {
     }
 
     /**
-     * The keys of a text, with secret values as the caller may see them; empty for a text that has none.
+     * Returns the keys of a content, with secrets decrypted or masked according to the caller's permissions; empty if
+     * the content has no keys.
      *
-     * @throws AttuneException {@code FAILED_PRECONDITION} when the caller may see a value and this node lacks its key
+     * @throws AttuneException {@code FAILED_PRECONDITION} if the caller may read a secret but this node lacks its
+     *     encryption key
      */
     public Optional<Map<String, String>> keys(Principal caller, Coordinate file, Format format, Bytes text) {
         caller.require(file, Verb.READ);
@@ -148,16 +150,16 @@ public final class FileService {
     }
 
     /**
-     * A secret value for a file, as it is written into its text.
+     * Encrypts a secret for a file, in the form that is written into its content.
      *
-     * @throws AttuneException {@code FAILED_PRECONDITION} when this node has no key
+     * @throws AttuneException {@code FAILED_PRECONDITION} if this node has no encryption key
      */
     public String sealed(Principal caller, Coordinate file, String value) {
         caller.require(file, Verb.EDIT);
         return secrets.sealed(file, value);
     }
 
-    /** What a sealed value of the file holds. Fails with {@code INVALID_ARGUMENT} when it cannot be opened. */
+    /** Decrypts an encrypted value of the file. Fails with {@code INVALID_ARGUMENT} if it cannot be decrypted. */
     public String opened(Principal caller, Coordinate file, String sealed) {
         caller.require(file, Verb.READ_SECRET);
         if (!Secrets.tokens(sealed).equals(List.of(sealed)))
@@ -172,10 +174,10 @@ public final class FileService {
     }
 
     /**
-     * What differs between two releases, by line and by key; secret values are shown as they are sealed.
+     * Returns the diff of two releases, by line and by key. Secrets stay encrypted.
      *
-     * @param from number of the older one; 0 for the parent of the newer
-     * @param to number of the newer one; 0 for the current
+     * @param from the number of the older release; 0 for the parent of the newer one
+     * @param to the number of the newer release; 0 for the current one
      */
     public ReleaseDiff difference(Principal caller, Coordinate file, long from, long to, ReadLevel level) {
         caller.require(file, Verb.READ);
@@ -193,7 +195,7 @@ public final class FileService {
         return listings.readDeleted(caller.rights(), environment, application, level);
     }
 
-    /** The files of an application that the caller may see. */
+    /** Returns the files of an application that the caller may see. */
     public FileListing list(Principal caller, String environment, String application, ReadLevel level) {
         caller.require(Permission.KNOWN);
         FileListing all = listings.of(environment, application, level);
@@ -203,9 +205,10 @@ public final class FileService {
     }
 
     /**
-     * The files of an environment that the caller may see, by application, cluster and name, without their texts.
+     * Returns a page of the environment's files that the caller may see, ordered by application, cluster and name,
+     * without their contents.
      *
-     * @param after only those behind this one; null to begin with the first
+     * @param after the file to start after; null to start with the first
      */
     public FileListing list(
             Principal caller, String environment, @Nullable Coordinate after, int limit, ReadLevel level) {
@@ -215,11 +218,13 @@ public final class FileService {
     }
 
     /**
-     * Releases with numbers below {@code before}, newest first. Fails with {@code NOT_FOUND} for a file that never was.
+     * Returns the releases with numbers below {@code before}, newest first. Fails with {@code NOT_FOUND} if the file
+     * never existed.
      *
-     * @param before 0 to begin with the newest
-     * @param limit most of them, 1 to {@value #PAGE_MAX}
-     * @param keep makes what is needed of each; the texts of a page may be too large to be held together
+     * @param before 0 to start with the newest
+     * @param limit the page size, 1 to {@value #PAGE_MAX}
+     * @param keep extracts what is needed from each release, because the contents of a page may not fit in memory
+     *     together
      */
     public <T> ReleasePage<T> history(
             Principal caller, Coordinate file, long before, int limit, ReadLevel level, Function<Release, T> keep) {
@@ -306,7 +311,7 @@ public final class FileService {
         return catalog.complete(environment, withFiles);
     }
 
-    /** Skips from name to name: one small read for each, whatever lies below it. */
+    /** Lists the names with one small read each, skipping the keys below each name. */
     private NameListing names(
             KeyRange all, ReadLevel level, Function<Bytes, String> name, Function<String, KeyRange> below) {
         Set<String> names = new TreeSet<>();

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * One release of a file as read.
  *
- * @param pointer what is current in the file
+ * @param pointer the file's pointer, which names its current release
  * @param revision the store's revision of the read
  */
 public record FileView(Release release, Format format, Pointer pointer, long revision) {

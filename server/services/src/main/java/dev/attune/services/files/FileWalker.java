@@ -5,7 +5,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
 import java.util.Optional;
 
-/** Visits the current files that somebody may see, one after the other. */
+/** Visits the current files that a caller may see, one at a time. */
 public final class FileWalker {
     private final FileService files;
     private final Principal caller;
@@ -15,7 +15,7 @@ public final class FileWalker {
         this.caller = caller;
     }
 
-    /** What is done with each file; returns whether to go on. */
+    /** Is called for each file, and returns whether to continue. */
     @FunctionalInterface
     public interface Visitor {
         boolean visit(FileListing.Entry file);
@@ -39,7 +39,6 @@ public final class FileWalker {
     }
 
     private boolean visitApplication(String environment, String application, ReadLevel level, Visitor visitor) {
-        // Asynchronous, so that a long walk lets other requests use the thread.
         FileListing listing = files.list(caller, environment, application, level);
         return listing.files().stream().allMatch(visitor::visit);
     }

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What differs between two releases of a file.
+ * The diff of two releases of a file.
  *
  * @param from number of the older one; 0 for none
- * @param keys found only when asked for: parsing both texts takes much longer than comparing their lines
+ * @param keys computed lazily, because parsing both contents takes much longer than comparing their lines
  * @param revision the store's revision of the read
  */
 public record ReleaseDiff(

@@ -9,15 +9,15 @@ import java.util.Set;
 /**
  * A page of a file's releases, newest first.
  *
- * @param <T> what was kept of each release
- * @param gray numbers of those that were released to the instances of a gray rule only
+ * @param <T> the data extracted from each release
+ * @param gray numbers of those that were released to the instances of a canary rule only
  * @param emergencies numbers of the emergency releases
  * @param outcomes whether each release was ever current, by its number
  * @param activations when promotions and rollouts made releases current, by release number; also for other pages
- * @param rules the gray rule that gives a release now, by its number
+ * @param rules the canary rule that currently serves a release, by its number
  * @param formats the format of each release, by its number
  * @param current number of the current release, 0 when the file is deleted
- * @param before where the next page begins: the number to ask for releases before; 0 when this is the last page
+ * @param before the cursor for the next page; 0 when this is the last page
  * @param revision the store's revision of the read
  */
 public record ReleasePage<T>(

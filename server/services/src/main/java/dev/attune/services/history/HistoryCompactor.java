@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Keeps the store's history within its settings, or forgets it at once. Callable from any thread. */
+/** Compacts the store's history, according to the retention settings or on request. Thread-safe; blocks. */
 public final class HistoryCompactor {
     /** Writes wait while a step is applied. */
     private static final long STEP_REVISIONS = 1_000;
@@ -42,7 +42,7 @@ public final class HistoryCompactor {
         this.clock = clock;
     }
 
-    /** How much is kept. */
+    /** Returns the retention settings. */
     public HistorySettings settings(Principal caller) {
         caller.require(Permission.ADMIN);
         return settings();
@@ -54,7 +54,7 @@ public final class HistoryCompactor {
                 .orElse(HistorySettings.DEFAULT);
     }
 
-    /** Sets how much is kept from now on. */
+    /** Replaces the retention settings. */
     public void put(Principal caller, HistorySettings settings) {
         caller.require(Permission.ADMIN);
         Operation record = audit.record(
@@ -66,7 +66,7 @@ public final class HistoryCompactor {
         reads.run(new Operation.Txn(List.of(), both, List.of()));
     }
 
-    /** Forgets what is older than the settings say. Called once a minute or so by the member that leads. */
+    /** Compacts the history that exceeds the retention settings. The leader calls this about once a minute. */
     public void trim() {
         HistorySettings settings = settings();
         KeyspaceClient.Found found = reads.found(Operation.Range.of(marksKey()), ReadLevel.LINEARIZABLE);
@@ -77,7 +77,6 @@ public final class HistoryCompactor {
         long keep = Duration.ofMinutes(settings.keepMinutes()).toMillis();
         RevisionTimeIndex marks = before.with(now, found.revision(), keep);
         long oldest = Math.max(marks.revisionAt(now - keep), found.revision() - settings.keepRevisions());
-        // Also when the marks are refused for want of room, which is what forgetting gives.
         try {
             remember(before, marks, stored);
         } catch (AttuneException e) {
@@ -98,7 +97,7 @@ public final class HistoryCompactor {
         reads.run(new Operation.Txn(List.of(same), put, List.of()));
     }
 
-    /** Forgets all history now; returns the oldest revision that can still be read, which is the newest. */
+    /** Compacts all history now. Returns the current revision, which is then the oldest readable one. */
     public long forget(Principal caller) {
         caller.require(Permission.ADMIN);
         Operation record = audit.record(caller.name(), "keys.compact", "all history", "");

@@ -7,17 +7,17 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.SystemKeys;
 
 /**
- * How much history the store keeps: what keys held at past revisions, for reads of those and for watches that come back.
- * Releases of files are keys of their own and no part of it.
+ * The retention of the store's history, which serves reads at past revisions and resumed watches. Releases of files are
+ * separate keys and are not affected.
  *
- * @param keepMinutes how long at most
- * @param keepRevisions how many revisions at most, also when they are younger
+ * @param keepMinutes the maximum age
+ * @param keepRevisions the maximum number of revisions, regardless of their age
  */
 public record HistorySettings(long keepMinutes, long keepRevisions) {
-    /** Before anybody said otherwise: an hour, and 100,000 revisions. */
+    /** The default: one hour, and 100,000 revisions. */
     public static final HistorySettings DEFAULT = new HistorySettings(60, 100_000);
 
-    // A hundred years; a sum with the time of day stays far from overflow.
+    // A hundred years, so that arithmetic with timestamps cannot overflow.
     private static final long MINUTES_MAX = 100L * 366 * 24 * 60;
 
     public HistorySettings {
@@ -29,7 +29,7 @@ public record HistorySettings(long keepMinutes, long keepRevisions) {
                     ErrorCode.INVALID_ARGUMENT, "keepRevisions: " + keepRevisions + " (expected: >= 0)");
     }
 
-    /** Where they lie. */
+    /** Returns the key under which the settings are stored. */
     public static Bytes key() {
         return SystemKeys.of("history/settings");
     }

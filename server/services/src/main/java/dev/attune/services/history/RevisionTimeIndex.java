@@ -6,37 +6,39 @@ import dev.attune.model.kv.SystemKeys;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which revision was the newest at some past times, oldest first: the store itself knows no time. */
+/** Maps past times to the revisions that were current then, oldest first. The store itself has no timestamps. */
 record RevisionTimeIndex(List<Mark> marks) {
     static final RevisionTimeIndex NONE = new RevisionTimeIndex(List.of());
 
-    // So many lie within the time that history is kept.
+    // The number of marks per retention period.
     private static final int STEPS = 12;
     private static final long STEP_MILLIS_MIN = 60_000;
 
-    /** {@code revision} was the newest at {@code millis} since 1970. */
+    /** Records that {@code revision} was the newest at {@code millis}, in epoch milliseconds. */
     record Mark(long millis, long revision) {}
 
     RevisionTimeIndex {
         marks = List.copyOf(marks);
     }
 
-    /** These and one for now; or these, when too little has happened since the last one. */
+    /**
+     * Returns the index with a mark for now, or this index if the last mark is too recent or nothing was written since.
+     */
     RevisionTimeIndex with(long now, long revision, long keepMillis) {
         Mark last = marks.isEmpty() ? null : marks.get(marks.size() - 1);
         long step = Math.max(STEP_MILLIS_MIN, keepMillis / STEPS);
-        // Writing a mark makes a revision, too, which alone is no reason for another.
+        // Writing a mark creates a revision too, which alone must not cause another mark.
         if (last != null && (revision <= last.revision() + 1 || (last.millis() <= now && now - last.millis() < step)))
             return this;
         List<Mark> all = new ArrayList<>(marks);
-        // A clock that went back would keep these for ever.
+        // Drops the marks from the future, which a clock that jumped back would retain for too long.
         all.removeIf(each -> each.millis() > now);
         all.add(new Mark(now, revision));
         while (all.size() > 1 && all.get(1).millis() <= now - keepMillis) all.remove(0);
         return new RevisionTimeIndex(all);
     }
 
-    /** The newest revision that was there at {@code millis}; 0 when that is not known. */
+    /** Returns the revision of the last mark at or before {@code millis}; 0 if there is none. */
     long revisionAt(long millis) {
         long found = 0;
         for (Mark each : marks) if (each.millis() <= millis) found = each.revision();

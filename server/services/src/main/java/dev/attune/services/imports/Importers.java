@@ -25,12 +25,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Who imports a file, so that nobody loses keys when it is deleted. Looks through the current texts of its application,
- * and of all others when it has settings, without which a file cannot be public. An instance serves one write,
- * and reads each application once. Not thread-safe.
+ * Finds the files that import a file, so that deleting it does not remove their keys. It scans the served contents of
+ * the file's application. If the file has settings, and so may be public, it scans all other applications too. An
+ * instance serves one write, and reads each application once. Not thread-safe.
  */
 public final class Importers {
-    /** Most that a refusal names. */
+    /** The maximum number of importers that an error message lists. */
     private static final int NAMED_MAX = 5;
 
     private final StoreView view;
@@ -41,7 +41,9 @@ public final class Importers {
     private final Set<FileName> wanted = new HashSet<>();
     private boolean allIndexed;
 
-    /** @param instead texts that are released together with the deletions; empty ones for files that are deleted */
+    /**
+     * @param instead contents that are released together with the deletions; empty ones for files that are deleted
+     */
     public Importers(StoreView view, Map<Coordinate, Bytes> instead) {
         this.view = view;
         this.instead = instead;
@@ -97,7 +99,7 @@ public final class Importers {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Reads the releases that somebody gets, in the application of this file. */
+    /** Indexes the releases that are being served in this file's application. */
     private void indexApplication(Coordinate any) {
         if (!indexed.add(any.application())) return;
         ImportGraph graph = new ImportGraph(view, any.environment());
@@ -118,7 +120,7 @@ public final class Importers {
     }
 
     private void index(Coordinate at, Format format, Bytes text) {
-        // Most texts import nothing, and need not be parsed.
+        // Most files import nothing, and need not be parsed.
         if (!format.hasKeys() || !TextFile.shown(text).contains("import")) return;
         try {
             Map<String, String> keys = Document.stored(at.file(), format, text, NodeLimits.parsing())
@@ -128,7 +130,7 @@ public final class Importers {
                 if (wanted.contains(each))
                     readers.computeIfAbsent(each, name -> new HashSet<>()).add(at);
         } catch (InvalidDocumentException | IllegalArgumentException e) {
-            // Written before imports were checked: nobody gets anything by way of it.
+            // The file was released before imports were validated, and imports nothing in effect.
             return;
         }
     }

@@ -31,8 +31,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Fixes what a text's imports and references stand for, from the files that are current now; the compares it returns
- * fail when one of them moves before the release is written.
+ * Resolves a content's imports and references against the current files. The conditions that it returns fail if one of
+ * those files changes before the release is committed.
  */
 public final class ReferenceBinder {
     /** Environment variables, system properties of the JVM, and the names that Spring supplies. */

@@ -34,7 +34,7 @@ public final class StaleReferences {
         try {
             stale = new Transactions(store).read(ReadLevel.STALE, view -> find(view, file, before, after));
         } catch (AttuneException e) {
-            // The release is made, and must not look as if it had failed.
+            // The release is committed, so the request must not fail.
             return Optional.empty();
         }
         if (stale.isEmpty()) return Optional.empty();

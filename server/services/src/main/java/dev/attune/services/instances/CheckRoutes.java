@@ -24,7 +24,7 @@ import dev.attune.services.publish.PublishService;
 import java.time.Clock;
 import java.util.List;
 
-/** What releasing a text would do and whom it would reach, over HTTP. */
+/** The HTTP route for a dry run of a release: what it would change, and which instances it would reach. */
 public final class CheckRoutes implements Routes {
     private final PublishService publisher;
     private final InstanceService fleet;

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one file stands on one instance.
+ * The status of one file on one instance.
  *
- * @param offered the newest release that it was sent; 0 when that is not known
+ * @param offered the newest release that was sent to the instance; 0 when that is not known
  * @param release the one that {@code state} is about
  * @param reason why it was rejected; empty otherwise
  * @param keys the status of the changed keys; null if the instance does not report key statuses
@@ -26,17 +26,17 @@ public record FileRolloutStatus(
         String reason,
         @Nullable KeyReport keys,
         @Nullable Long running) {
-    /** What became of the release there. */
+    /** The state of the release on the instance. */
     public enum State {
-        /** It was sent, and nothing is known of what the instance did with it. */
+        /** The release was sent, and the instance has not reported on it. */
         OFFERED,
-        /** It is in force. */
+        /** The release is active. */
         APPLIED,
-        /** The instance keeps the one that it had. */
+        /** The instance keeps its previous release. */
         REJECTED
     }
 
-    /** Those of an instance, by name. */
+    /** Returns the status of each file of an instance, ordered by name. */
     public static List<FileRolloutStatus> of(InstanceRecord instance) {
         Set<String> files = new TreeSet<>(instance.offered().keySet());
         files.addAll(instance.states().keySet());

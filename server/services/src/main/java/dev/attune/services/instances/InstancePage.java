@@ -14,14 +14,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some of the connected instances of an environment, by application and name.
+ * A page of the connected instances of an environment, ordered by application and name.
  *
  * @param counts the totals of all instances in the request's scope, whatever their release and state
- * @param found how many there are with the wanted release and state, on all pages
- * @param after what the next page is to come after; empty for the last one
+ * @param found the number of matching instances on all pages
+ * @param after the cursor for the next page; empty on the last page
  */
 public record InstancePage(List<InstanceRecord> instances, List<Count> counts, int found, String after) {
-    /** Most instances of a page. */
+    /** The maximum page size. */
     public static final int LIMIT_MAX = 1_000;
 
     static final Comparator<InstanceRecord> INSTANCE_ORDER = Comparator.comparing(
@@ -33,23 +33,23 @@ public record InstancePage(List<InstanceRecord> instances, List<Count> counts, i
             .thenComparing(Has::release, Comparator.reverseOrder())
             .thenComparing(Has::state);
 
-    /** What several instances may have in common. */
+    /** The status by which instances are counted. */
     public record Has(String application, String file, long release, FileRolloutStatus.State state) {}
 
     /** The number of instances with one status. */
     public record Count(Has has, int instances) {}
 
     /**
-     * Which ones.
+     * A filter for instances.
      *
-     * @param application empty for every one
-     * @param file what counts of an instance; empty for all of its files
-     * @param cluster of the file
-     * @param release of a file, which the instance has or was offered; 0 for any
-     * @param state of a file; null for any
-     * @param effect of at least one key of a file; null for any
-     * @param text in the instance's name, address, data centre or labels, whatever its case
-     * @param after only those behind it, as {@link InstancePage#after} says
+     * @param application empty for all
+     * @param file the file whose status is considered; empty for all files
+     * @param cluster the overlay of the file
+     * @param release a release that the instance has or was offered; 0 for any
+     * @param state the state of a file; null for any
+     * @param effect the effect of at least one key of a file; null for any
+     * @param text a case-insensitive substring of the instance's name, address, data center or labels
+     * @param after the cursor from {@link InstancePage#after}
      */
     public record Criteria(
             String application,

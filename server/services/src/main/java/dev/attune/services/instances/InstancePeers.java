@@ -6,7 +6,7 @@ import dev.attune.model.ErrorCode;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The other nodes, as {@link InstanceDirectory} reaches them. Callable from any thread; never blocks. */
+/** The other nodes, as {@link InstanceDirectory} reaches them. Thread-safe; never blocks. */
 public interface InstancePeers {
     /** The peers of a single node. */
     InstancePeers NONE = new InstancePeers() {

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where connections note which instances are there and what these report. Callable from any thread; never blocks. */
+/** Records the connected instances and their reports. Thread-safe; never blocks. */
 @FunctionalInterface
 public interface InstanceRegistry {
-    /** Forgets everything. */
+    /** A registry that records nothing. */
     InstanceRegistry NONE = (caller, spec, files, votes) -> new Entry() {
         @Override
         public void offered(ConfigUpdate update) {}
@@ -26,23 +26,23 @@ public interface InstanceRegistry {
     };
 
     /**
-     * An instance has subscribed, to files that the caller may read.
+     * Registers an instance that has subscribed to files, which the caller must be allowed to read.
      *
-     * @param votes whether it takes part in rollouts
+     * @param votes whether the instance takes part in rollouts
      */
     Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes);
 
-    /** Somebody who only listens has subscribed. */
+    /** Registers a subscriber that only receives updates, and neither votes nor reports. */
     default Entry follows(Principal caller, InstanceSpec spec, Set<String> files) {
         return joined(caller, spec, files, false);
     }
 
     /** A subscription of an instance. */
     interface Entry extends Follower {
-        /** It reported. */
+        /** Records a report of the instance. */
         void report(List<ClientFrame.FileState> states, List<String> readKeys);
 
-        /** Returns what it was sent and has reported; empty if the registry retains nothing. */
+        /** Returns the offered releases and the reports of the instance; empty if the registry retains nothing. */
         default Optional<InstanceRecord> status() {
             return Optional.empty();
         }

@@ -21,7 +21,7 @@ import dev.attune.services.files.FileRequests;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Who is connected, what a change would touch, and what nobody reads, over HTTP. */
+/** The HTTP routes for connected instances, the impact and outcome of a release, and unused keys. */
 public final class InstanceRoutes implements Routes {
     private final InstanceService fleet;
     private final StartFailureService startFailures;

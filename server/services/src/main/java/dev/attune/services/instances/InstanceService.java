@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The connected instances for callers: what they may not see is refused at once or left out. Thread-safe; blocks.
+ * Queries the connected instances for callers. What a caller may not read is refused or omitted. Thread-safe; blocks.
  */
 public final class InstanceService {
     private static final int UNUSED_BYTES_MAX = 16 << 20;
@@ -94,16 +94,15 @@ public final class InstanceService {
     }
 
     /**
-     * Keys that nobody reads.
+     * The config keys that no instance reads.
      *
-     * @param instances how many reported the keys that they read
+     * @param instances the number of instances that reported which keys they read
      */
     public record Unused(int instances, List<Key> keys) {
-        /** One of them. */
         public record Key(Coordinate file, String key) {}
     }
 
-    /** Keys of an application's current files that no connected instance has read. */
+    /** Returns the keys of an application's current files that no connected instance has read. */
     public FleetView<Unused> unused(Principal caller, String environment, String application) {
         caller.require(List.of(Verb.READ), environment, application, "");
         FleetView<List<InstanceQuery.KeyUsage>> usage =

@@ -101,7 +101,10 @@ final class InstanceWriteQueue implements Instances.Listener {
         }
     }
 
-    /** Stores a rejection until none rejects on this node, and an instance has applied everything that it was offered. */
+    /**
+     * Stores a rejection until no instance on this node rejects a release, and an instance has applied everything that
+     * it was offered.
+     */
     private static void trackRejection(
             Summary summary, InstanceScope application, long connection, InstanceRecord record) {
         Optional<StoredRejection> rejection = StoredRejection.find(record);

@@ -12,7 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.ToLongFunction;
 
-/** Keeps leases alive, one question at a time, so that answers come in order and little is ever under way. */
+/**
+ * A gRPC stream that renews leases. It handles one request at a time, which keeps the responses in order and limits the
+ * work in progress.
+ */
 public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
     private static final int WAITING_MAX = 1_000;
     private static final int WAITING_BYTES = 32;
@@ -26,14 +29,18 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
     private boolean busy;
     private boolean complete;
 
-    /** The response to the client. */
+    /** Builds the response to the client. */
     @FunctionalInterface
     public interface Answer {
-        /** @param ttlMillis how long the lease lives on; 0 for one that has ended */
+        /**
+         * @param ttlMillis the remaining time to live of the lease; 0 if it has expired
+         */
         CompletableFuture<? extends MessageLite> of(long lease, long ttlMillis);
     }
 
-    /** @param lease the one that a message asks for */
+    /**
+     * @param lease extracts the lease id from a request message
+     */
     public GrpcKeepAliveStream(ServerCall call, KeyService keys, ToLongFunction<byte[]> lease, Answer answer) {
         this.call = call;
         this.keys = keys;
@@ -42,7 +49,7 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
         this.answer = answer;
     }
 
-    /** Whether a lease has ended, or never was. */
+    /** Returns whether a failure means that the lease has expired or never existed. */
     public static boolean isGone(Throwable failure) {
         return Problems.unwrap(failure) instanceof AttuneException known
                 && (known.code() == ErrorCode.LEASE_NOT_FOUND || known.code() == ErrorCode.NOT_FOUND);
@@ -80,7 +87,7 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
         busy = true;
         keys.keepAlive(call.principal(), id)
                 .exceptionally(failure -> {
-                    // A lease that has ended has no time left, which is an answer and no failure.
+                    // An expired lease gets a response with a TTL of 0, not an error.
                     if (isGone(failure)) return 0L;
                     throw new CompletionException(failure);
                 })

@@ -7,8 +7,8 @@ import dev.attune.store.WatchMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch of a call: takes messages while the call has room, so that a slow client holds bounded memory (W11). Callable from
- * any thread.
+ * Feeds one watch into a gRPC call. It accepts messages only while the call's send buffer has space, so that a slow
+ * client uses bounded memory. Thread-safe.
  */
 public abstract class GrpcWatchFeed {
     private final ServerCall call;
@@ -20,16 +20,16 @@ public abstract class GrpcWatchFeed {
         this.call = call;
     }
 
-    /** Tells the client; there is room. */
+    /** Sends a message to the client. The buffer space has been checked. */
     protected abstract void send(WatchMessage message);
 
-    /** Takes a message of the hub, or refuses it until there is room again. */
+    /** Accepts a message from the watch, or returns false if the send buffer is full. */
     public final boolean offer(WatchMessage message) {
         if (closed) return true;
         long bytes = message instanceof WatchEvents events ? events.bytes() : 0;
         if (!call.hasRoom(bytes) && !(message instanceof WatchMessage.Cancelled)) {
             refused = true;
-            // Room may have come back between the look and the mark; then nobody else would see the mark.
+            // Check again: if the buffer drained before the flag was set, nothing would resume the watch.
             if (!call.hasRoom(bytes)) return false;
             refused = false;
         }
@@ -37,7 +37,7 @@ public abstract class GrpcWatchFeed {
         return true;
     }
 
-    /** The watch whose messages these are. */
+    /** Sets the watch that supplies the messages. */
     public final void attach(Keyspace.Watch opened) {
         synchronized (this) {
             watch = opened;
@@ -46,7 +46,7 @@ public abstract class GrpcWatchFeed {
         else resumeIfRefused();
     }
 
-    /** Goes on where a message was refused; to be called whenever the call has room again. */
+    /** Resumes the watch if a message was refused. Call this whenever the send buffer has space again. */
     public final void resumeIfRefused() {
         Keyspace.Watch open = watch();
         if (open == null || !refused || !call.hasRoom()) return;

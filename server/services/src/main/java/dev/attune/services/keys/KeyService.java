@@ -29,10 +29,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raw keys, leases and their history for callers: what they may not do is refused, what they reach lies in the users'
- * part of the key space, and what they change is recorded in their name. The server itself uses {@link Keyspace}.
+ * Serves raw keys, leases and their history to callers. It checks permissions, confines requests to the users' part of
+ * the key space, and audits writes. The server itself uses {@link Keyspace}.
  *
- * <p>Callable from any thread; never blocks. A refusal is thrown at once.
+ * <p>Thread-safe; never blocks. A failed permission check is thrown at once, unless it needs a read.
  */
 public final class KeyService {
     /** Selects every lease. No lease has this id. */
@@ -71,7 +71,7 @@ public final class KeyService {
         return keyspace.readLimited(KeyAccessChecker.confine(caller, range), level, true);
     }
 
-    /** Carries an operation out; a repeat under the same id has one effect. */
+    /** Runs an operation. Retries with the same request id are idempotent. */
     public CompletableFuture<CommandResult> write(Principal caller, @Nullable RequestId id, Operation operation) {
         caller.require(Permission.WRITE_KEYS);
         Operation confined = KeyAccessChecker.confine(caller, operation);
@@ -95,7 +95,7 @@ public final class KeyService {
         }
     }
 
-    /** A watch, which starts when it is given its sink. */
+    /** Returns a watch, which starts when it is given its sink. */
     public Function<WatchSink, Keyspace.Watch> watch(Principal caller, WatchSpec spec) {
         caller.require(Permission.READ_KEYS);
         WatchSpec confined = spec.within(UserKeys.range(spec.range()));
@@ -103,7 +103,7 @@ public final class KeyService {
         return CountedWatch.admit(keyspace, confined, memory.subscriptions());
     }
 
-    /** Forgets history before a revision. */
+    /** Compacts the history before a revision. */
     public CompletableFuture<CommandResult> compact(Principal caller, long revision) {
         caller.require(Permission.ADMIN);
         return writes.write(caller.name(), new Command.Compact(revision));
@@ -170,19 +170,19 @@ public final class KeyService {
         });
     }
 
-    /** Gives a lease its full time again; completes with that time in milliseconds. */
+    /** Renews a lease, and completes with its TTL in milliseconds. */
     public CompletableFuture<Long> keepAlive(Principal caller, long leaseId) {
         caller.require(Permission.WRITE_KEYS);
         return leases.keepAlive(leaseId);
     }
 
-    /** A lease with what is left of its time. */
+    /** Completes with a lease and its remaining TTL. */
     public CompletableFuture<LeaseTracker.Lease> lease(Principal caller, long leaseId) {
         caller.require(Permission.READ_KEYS);
         return leases.lease(leaseId);
     }
 
-    /** The ids of all leases. */
+    /** Completes with the ids of all leases. */
     public CompletableFuture<List<Long>> leases(Principal caller) {
         caller.require(Permission.READ);
         return leases.leases().thenApply(ids -> {

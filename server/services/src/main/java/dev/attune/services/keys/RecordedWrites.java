@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Changes of raw keys, leases and history in somebody's name: what is to be recorded is. A change of keys has its record in
- * its own transaction; a lease or a compaction, which is a command and no transaction, has it just before. Compactions
- * are always recorded, keys and leases when the {@link AuditSettings} say so. Callable from any thread; never blocks.
+ * Runs writes of raw keys, leases and compactions, and audits them. A key write has its audit record in the same
+ * transaction. A lease command or compaction is not a transaction, so its record is written just before it. Compactions
+ * are always audited; keys and leases only if the {@link AuditSettings} say so. Thread-safe; never blocks.
  */
 final class RecordedWrites {
     private static final int KEY_SHOWN_MAX = 200;
@@ -46,7 +46,7 @@ final class RecordedWrites {
         return settings().thenCompose(settings -> settings.keys() ? recorded(who, command) : keyspace.write(command));
     }
 
-    /** Inline, on what this node has: a change of the settings holds here as soon as it is applied here. */
+    /** Reads the settings from this node's state, so a change takes effect as soon as this node has applied it. */
     private CompletableFuture<AuditSettings> settings() {
         Operation.Range look =
                 Operation.Range.of(KeyRange.key(AuditSettings.key())).withView(Operation.View.KEYS_ONLY);
@@ -86,14 +86,14 @@ final class RecordedWrites {
                 .thenApply(RecordedWrites::first);
     }
 
-    /** A record without its change may be left by a failure; a change without its record may not. */
+    /** Writes the audit record first. A failure may leave a record without its change, but never the reverse. */
     private CompletableFuture<CommandResult> before(Operation record, Command command) {
         return reads.async()
                 .run(new Operation.Txn(List.of(), List.of(record), List.of()))
                 .thenCompose(done -> keyspace.write(command));
     }
 
-    /** A branch that only reads changes nothing, takes no revision, and is not recorded. */
+    /** Adds the audit record to a branch, unless the branch only reads and so must not create a revision. */
     private static List<Operation> with(List<Operation> branch, Operation record) {
         if (branch.stream().allMatch(CommandCheck::readsOnly)) return branch;
         List<Operation> all = new ArrayList<>(branch);

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps every protocol's raw-key calls inside the users' part of the key space: ranges are cut to it, a single system
- * key is refused with {@code PERMISSION_DENIED}. What lies inside already is handed back as it is.
+ * Confines the raw-key requests of every protocol to the users' part of the key space. Ranges are clipped, and a single
+ * system key is refused with {@code PERMISSION_DENIED}. Arguments that are already inside are returned unchanged.
  */
 public final class UserKeys {
     private UserKeys() {}
 
-    /** The key itself; a system key or an empty one is refused. */
+    /** Returns the key, or fails if it is empty or a system key. */
     public static Bytes key(Bytes key) {
         if (key.isEmpty()) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "key: empty");
         if (SystemKeys.isSystem(key))
@@ -27,13 +27,13 @@ public final class UserKeys {
         return key;
     }
 
-    /** What users may see of a range. */
+    /** Returns the part of a range that users may access. */
     public static KeyRange range(KeyRange range) {
         if (range.isSingleKey()) key(range.start());
         return SystemKeys.userPart(range);
     }
 
-    /** The operation with every key and range in it, at any depth, kept in the users' part. */
+    /** Returns the operation with all its keys and ranges confined, including those of nested transactions. */
     public static Operation confine(Operation operation) {
         return operation.match(new Operation.Cases<Operation>() {
             @Override
@@ -73,7 +73,7 @@ public final class UserKeys {
         return part.equals(c.range()) ? c : new Compare(part, c.target(), c.relation(), c.number(), c.value());
     }
 
-    /** The same list when all of it is inside already. */
+    /** Confines each element, and returns the given list if none changes. */
     private static <T> List<T> each(List<T> given, UnaryOperator<T> confine) {
         List<T> changed = null;
         for (int i = 0; i < given.size(); i++) {

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The store as this node's services see it: any node serves any call. It knows no callers and checks no rights, so no
- * protocol uses it.
+ * The interface of this node's services to the store. Any node can serve any call. It checks no permissions, so
+ * protocols must not use it directly.
  *
- * <p>Callable from any thread; only {@link #readBlocking} blocks. Futures complete on a server thread and fail with
+ * <p>Thread-safe; only {@link #readBlocking} blocks. Futures complete on a server thread and fail with
  * {@link dev.attune.model.AttuneException}; {@code OUTCOME_UNKNOWN} keeps its meaning across forwarding.
  */
 public interface Keyspace {
@@ -24,7 +24,7 @@ public interface Keyspace {
     String RESPONSE_TOO_LARGE = "response: ";
 
     /**
-     * Agrees on and applies a command; a follower forwards it to the leader. A refused command (a lease that does not
+     * Replicates and applies a command; a follower forwards it to the leader. A refused command (a lease that does not
      * exist, a malformed transaction) fails with its code.
      */
     CompletableFuture<CommandResult> write(Command command);
@@ -80,13 +80,13 @@ public interface Keyspace {
 
     /** A running watch. */
     interface Watch extends AutoCloseable {
-        /** Says that the sink has room again after it refused. */
+        /** Resumes delivery after the sink has refused a message. */
         void resume();
 
-        /** Asks for a progress mark as soon as everything up to now was delivered. */
+        /** Requests a progress message, which is sent once all earlier events are delivered. */
         void requestProgress();
 
-        /** Closes the watch, and runs {@code freed} on any thread when the keyspace has let go of it. */
+        /** Closes the watch, and runs {@code freed} on any thread when the keyspace has removed it. */
         default void close(Runnable freed) {
             close();
             freed.run();

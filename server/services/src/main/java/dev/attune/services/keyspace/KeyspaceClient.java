@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The reads and transactions that services are made of. The methods block, so call them on a worker thread. Thread-safe. */
+/** Runs the reads and transactions of services. The methods block, so call them on a worker thread. Thread-safe. */
 public final class KeyspaceClient {
     // The store takes at most 128 operations in one transaction.
     static final int BATCH = 64;
@@ -70,24 +70,24 @@ public final class KeyspaceClient {
         return Futures.await(keyspace.readRevision(level));
     }
 
-    /** One key. */
+    /** Reads one key. */
     public Optional<KeyValue> one(Bytes key, ReadLevel level) {
         return range(KeyRange.key(key), level).stream().findFirst();
     }
 
-    /** Every key of a range. */
+    /** Reads all keys of a range. */
     public List<KeyValue> range(KeyRange range, ReadLevel level) {
         return found(Operation.Range.of(range), level).keyValues();
     }
 
-    /** Every key of a range, and the revision it was read at. */
+    /** Reads a range, and returns its keys with the revision of the read. */
     public Found found(Operation.Range range, ReadLevel level) {
         return Found.of(keyspace.readBlocking(range, level));
     }
 
     /**
-     * Hands over the first {@code limit} keys of a range in their order, and holds few at a time: for values that may be large.
-     * Not at one revision.
+     * Passes the first {@code limit} keys of a range to {@code take}, in order. It reads a few at a time, so it suits
+     * large values, but the keys are not read at one revision.
      */
     public void each(KeyRange range, int limit, ReadLevel level, Consumer<KeyValue> take) {
         KeyRange rest = range;
@@ -103,7 +103,7 @@ public final class KeyspaceClient {
     }
 
     /**
-     * What a range read gave.
+     * The result of a range read.
      *
      * @param revision the store's revision of the read
      */
@@ -117,7 +117,7 @@ public final class KeyspaceClient {
         }
     }
 
-    /** The first key of each of these ranges at one revision, null where there is none; at most 64 ranges. */
+    /** Reads the first key of each of up to 64 ranges, at one revision. */
     public Firsts all(List<Operation> ranges, ReadLevel level) {
         if (ranges.size() > BATCH)
             throw new IllegalArgumentException("ranges: " + ranges.size() + " (expected: <= 64)");
@@ -126,9 +126,9 @@ public final class KeyspaceClient {
     }
 
     /**
-     * The first key of each of some ranges.
+     * The first key of each of several ranges.
      *
-     * @param keyValues null where a range holds nothing
+     * @param keyValues null for an empty range
      * @param revision the store's revision of the read
      */
     public record Firsts(List<@Nullable KeyValue> keyValues, long revision) {
@@ -137,7 +137,7 @@ public final class KeyspaceClient {
         }
     }
 
-    /** Each of these keys, any number of them; null where there is none. Not at one revision. */
+    /** Reads any number of keys, with null for a key that does not exist. They are not read at one revision. */
     public List<@Nullable KeyValue> keys(List<Bytes> keys, ReadLevel level) {
         List<@Nullable KeyValue> found = new ArrayList<>();
         ReadLevel batchLevel = level;
@@ -177,7 +177,7 @@ public final class KeyspaceClient {
         return Done.of(TxnWriter.write(keyspace, txn));
     }
 
-    /** How a transaction ended. */
+    /** The result of a transaction. */
     public record Done(boolean succeeded, long revision, List<OperationResult> results) {
         public Done {
             results = List.copyOf(results);
@@ -189,13 +189,13 @@ public final class KeyspaceClient {
         }
     }
 
-    /** Returns when a command without a result was done; fails with its error otherwise. */
+    /** Throws the error of a command, if it failed. */
     public static void requireDone(CommandResult result) {
         ErrorCode error = result.error();
         if (error != null) throw new AttuneException(error, result.message());
     }
 
-    /** The result of a command, or its failure. */
+    /** Returns the result of a command, or throws its error. */
     public static OperationResult present(CommandResult result) {
         OperationResult present = result.result();
         if (present != null) return present;

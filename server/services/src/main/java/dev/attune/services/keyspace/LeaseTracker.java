@@ -7,20 +7,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * What the log does not carry about leases: how long they still live. Only the leader measures; followers ask it.
- * Granting and revoking are {@link Keyspace#write commands}.
+ * Tracks the remaining TTL of leases, which is not in the log. Only the leader tracks it, and followers query the
+ * leader. Granting and revoking are {@link Keyspace#write commands}.
  *
- * <p>Callable from any thread; never blocks. Futures fail with {@code LEASE_NOT_FOUND} for a lease that is unknown or
- * has ended and with {@code UNAVAILABLE} without a leader.
+ * <p>Thread-safe; never blocks. Futures fail with {@code LEASE_NOT_FOUND} for an unknown or expired lease, and with
+ * {@code UNAVAILABLE} without a leader.
  */
 public interface LeaseTracker {
-    /** No lease is granted for less. */
+    /** The minimum TTL of a lease. */
     long TTL_MILLIS_MIN = 1_000;
 
-    /** Gives the lease its full time again; completes with that time in milliseconds. */
+    /** Renews a lease, and completes with its TTL in milliseconds. */
     CompletableFuture<Long> keepAlive(long leaseId);
 
-    /** The lease with what is left of its time. */
+    /** Completes with a lease and its remaining TTL. */
     CompletableFuture<Lease> lease(long leaseId);
 
     /**
@@ -29,14 +29,14 @@ public interface LeaseTracker {
      */
     void readKeys(long leaseId, Consumer<Collection<Bytes>> reader);
 
-    /** The ids of all leases, by this node's state. */
+    /** Completes with the ids of all leases in this node's state. */
     CompletableFuture<List<Long>> leases();
 
     /**
-     * A running lease.
+     * An active lease.
      *
-     * @param ttlMillis its full time
-     * @param remainingMillis what is left of it, by the leader's monotonic clock
+     * @param ttlMillis the granted TTL
+     * @param remainingMillis the remaining TTL, by the leader's monotonic clock
      */
     record Lease(long id, long ttlMillis, long remainingMillis) {}
 }

@@ -5,16 +5,16 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 
 /**
- * How new a read must be (G2).
+ * The consistency level of a read.
  *
- * @param linearizable whether a quorum confirms that nothing acknowledged is missed
- * @param minRevision otherwise: the read waits until this member has at least this revision; 0 for no wait
+ * @param linearizable whether a quorum confirms that the read sees every acknowledged write
+ * @param minRevision for other reads, the revision that this member waits for first; 0 for no wait
  */
 public record ReadLevel(boolean linearizable, long minRevision) {
     /** Sees everything acknowledged before the read began; the default. */
     public static final ReadLevel LINEARIZABLE = new ReadLevel(true, 0);
 
-    /** Whatever this member has; the answer names its revision. */
+    /** Reads this member's state, which may lag. The response includes its revision. */
     public static final ReadLevel STALE = new ReadLevel(false, 0);
 
     public static ReadLevel atLeast(long revision) {

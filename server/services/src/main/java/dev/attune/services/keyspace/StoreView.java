@@ -126,7 +126,7 @@ public final class StoreView {
         return committed;
     }
 
-    /** Returns the exception that ends this attempt, for code whose own transaction was overtaken. */
+    /** Returns the exception that ends this attempt, for code whose own transaction had a conflict. */
     public RuntimeException outdated() {
         return new OutdatedException();
     }

@@ -26,7 +26,10 @@ public final class Transactions {
         this.store = store;
     }
 
-    /** Runs the code on the newest state of the cluster. Fails with {@code OVERLOADED} if other writers keep overtaking it. */
+    /**
+     * Runs the code on the newest state of the cluster. Fails with {@code OVERLOADED} after too many conflicts with
+     * other writers.
+     */
     public <T> T run(Function<StoreView, T> code) {
         return run(ReadLevel.LINEARIZABLE, false, code);
     }
@@ -69,8 +72,8 @@ public final class Transactions {
     @FunctionalInterface
     public interface PendingCommit<T> {
         /**
-         * Starts the commit; does not block. Completes with nothing if the attempt was refused or overtaken, or would have had to wait.
-         * Nothing was written then, and the caller must run the code in the ordinary way.
+         * Starts the commit; does not block. Completes with nothing if the attempt was refused, had a conflict, or
+         * would have had to wait. Nothing was written then, and the caller must run the code in the ordinary way.
          */
         CompletableFuture<Optional<T>> start();
     }

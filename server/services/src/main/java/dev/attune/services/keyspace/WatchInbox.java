@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
 /**
- * Between the hub's thread and a follower's lane: bounded by bytes, so a follower that lags holds the watch back
- * instead of memory. The hub's thread offers; the lane handles and says when it is done.
+ * Passes watch messages from the store's watch thread to a subscriber's {@link OrderedExecutor}. The queued bytes are
+ * limited, so a slow subscriber pauses its watch instead of using more memory.
  */
 public final class WatchInbox implements WatchSink {
     private static final long BYTES_MAX = 8 << 20;
@@ -27,7 +27,7 @@ public final class WatchInbox implements WatchSink {
     private final AtomicBoolean refused = new AtomicBoolean();
     private final AtomicReference<Keyspace.Watch> watch = new AtomicReference<>();
 
-    /** Creates an inbox with a limit of its own, for a follower that exists once per node. */
+    /** Creates an inbox with a limit of its own, for a subscriber that exists once per node. */
     public WatchInbox(OrderedExecutor lane, BiConsumer<WatchInbox, WatchMessage> handler) {
         this(lane, new MemoryPool("updates", () -> BYTES_MAX), handler);
     }
@@ -39,7 +39,7 @@ public final class WatchInbox implements WatchSink {
         this.handler = handler;
     }
 
-    /** Sets the watch that feeds this, once. */
+    /** Sets the watch that feeds this inbox. Call this once. */
     public void fedBy(Keyspace.Watch source) {
         watch.set(source);
         resumeIfRefused();

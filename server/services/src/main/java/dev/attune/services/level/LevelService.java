@@ -71,8 +71,8 @@ public final class LevelService {
     }
 
     /**
-     * Sets a higher or a lower level. Raising it rules out a downgrade for good, because the data that a level leads to outlasts it. Fails
-     * with {@code FAILED_PRECONDITION} while a node has a version without that level.
+     * Sets a higher or a lower level. Raising it rules out a downgrade permanently, because the data that a level leads
+     * to outlasts it. Fails with {@code FAILED_PRECONDITION} while a node has a version without that level.
      */
     public LevelInfo set(Principal caller, int level) {
         caller.require(Permission.ADMIN);

@@ -28,7 +28,7 @@ public record ReleaseOutcome(State state, long timeMillis, long replaced, @Nulla
     public enum State {
         /** The release is current, or was current until another replaced it. */
         RELEASED,
-        /** Only the instances of a gray rule got the release. */
+        /** Only the instances of a canary rule got the release. */
         GRAY,
         /** The rollout of the release has not switched all instances yet. */
         PENDING,

@@ -1,4 +1,4 @@
-/** What became of each release, and the index of the rollouts that delivered them. */
+/** The outcome of each release, and the index of the rollouts that delivered them. */
 @NullMarked
 package dev.attune.services.outcomes;
 

@@ -9,11 +9,11 @@ import dev.attune.tuning.verdict.Guard;
 import java.util.List;
 import java.util.Locale;
 
-/** The guards of a policy as the text that a rollout is judged by: JSON, which is YAML too. */
+/** Serializes the guards of a policy to the text that a rollout stores. The text is JSON, which is also valid YAML. */
 public final class GuardTexts {
     private GuardTexts() {}
 
-    /** Empty without guards. */
+    /** Returns the text; empty if there are no guards. */
     public static String of(List<GuardSpec> guards) {
         if (guards.isEmpty()) return "";
         ObjectNode holder = Json.object();

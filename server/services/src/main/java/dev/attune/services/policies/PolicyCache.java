@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Texts of releases, and the policies in them, read once: releases never change. Safe for all threads. */
+/**
+ * Caches releases and the policies compiled from them. Releases are immutable, so entries never go stale. Thread-safe;
+ * blocks.
+ */
 public final class PolicyCache {
     private static final int KEPT_MAX = 512;
     private static final int CACHED_RELEASE_BYTES_MAX = 16 << 10;
@@ -31,9 +34,9 @@ public final class PolicyCache {
     private final Cache<PageKey, Page> pages = Caches.createSoft(KEPT_MAX);
 
     /**
-     * What a policy file holds.
+     * The parsed content of a policy file.
      *
-     * @param problem why it cannot be read any more; empty when it can
+     * @param problem why the file can no longer be parsed; empty if it can
      */
     public record Page(List<Policy> policies, Release release, String problem) {
         public Page {
@@ -49,7 +52,7 @@ public final class PolicyCache {
         this.texts = texts;
     }
 
-    /** A release of a file. Fails with {@code NOT_FOUND}. */
+    /** Returns a release of a file. Fails with {@code NOT_FOUND}. */
     public Release release(Coordinate file, long number) {
         Bytes key = FileKeys.release(file, number);
         Release known = releases.getIfPresent(key);
@@ -62,7 +65,7 @@ public final class PolicyCache {
         return read;
     }
 
-    /** The policies of a release of a file. */
+    /** Returns the policies in a release of a file. */
     public Page page(Coordinate file, long number) {
         PageKey key = new PageKey(FileKeys.release(file, number), reads.compatibilityLevel());
         Page known = pages.getIfPresent(key);
@@ -81,7 +84,7 @@ public final class PolicyCache {
         try {
             return new Page(texts.readStored(file, Documents.decode(release.text()), level), release, "");
         } catch (AttuneException e) {
-            // It was checked when it was released, by a member of another version.
+            // A member with another version accepted this release.
             return new Page(List.of(), release, String.valueOf(e.getMessage()));
         }
     }

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The policies that are in force. Thread-safe; blocks. */
+/** Finds the active policies. Thread-safe; blocks. */
 public final class PolicyFiles {
     private final KeyspaceClient reads;
     private final PolicyCache policyCache;
 
-    /** A policy, and the file that it lies in. */
+    /** A policy, and the file that contains it. */
     public record Found(Coordinate file, Policy policy) {}
 
     public PolicyFiles(KeyspaceClient reads, PolicyCache policyCache) {

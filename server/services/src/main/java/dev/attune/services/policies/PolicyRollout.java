@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a rollout policy has a change of its keys brought.
+ * The rollout that a rollout policy prescribes for a change of its keys.
  *
- * @param policy its name
- * @param key the first key of the change that it is about
- * @param guards the text of the guards by which stages are judged; empty for none
+ * @param policy the name of the policy
+ * @param key the first changed key that the policy covers
+ * @param guards the text of the guards that evaluate the stages; empty for none
  * @param restart whether instances on which a changed key is not live are restarted
  */
 public record PolicyRollout(String policy, String key, Strategy.Progressive strategy, String guards, boolean restart) {
@@ -19,7 +19,7 @@ public record PolicyRollout(String policy, String key, Strategy.Progressive stra
     private static final long STAGE_MILLIS = 180_000;
     private static final int BASIS_POINTS = 10_000;
 
-    /** By the stages of the policy; at the end all instances have the change and are watched. */
+    /** Returns the strategy with the policy's stages. A bake time adds a last stage with all instances. */
     public static Strategy.Progressive strategy(RolloutPolicy policy, boolean judged) {
         List<Stage> stages = new ArrayList<>();
         for (RolloutPolicy.Stage each : policy.stages())
@@ -36,7 +36,7 @@ public record PolicyRollout(String policy, String key, Strategy.Progressive stra
                         : Strategy.Progressive.Undecided.PAUSE);
     }
 
-    /** Where no policy says otherwise: one instance, a tenth, three tenths. */
+    /** Returns the default strategy: one instance, then 10%, then 30%. */
     public static Strategy.Progressive usual(boolean judged) {
         return progressive(
                 List.of(

@@ -21,14 +21,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Files whose names end in {@value #SUFFIX}: YAML with policies of the application that they lie in, for the files of the
- * cluster that they lie in. They are released, rolled back and audited like any other file. As the suffix is none of a
- * format with keys, no instance takes keys from them, and a text may hold several documents.
+ * Parses and indexes policy files, whose names end in {@value #SUFFIX}. Such a file is YAML, and its policies apply to
+ * the files of its own application and overlay. It is released, rolled back and audited like any other file. The suffix
+ * selects no format with keys, so instances get no keys from it, and it may contain several documents.
  *
- * <p>That such a file was ever released is noted under {@code tune/source/}, so whoever carries policies out finds them
- * without walking through all files; what is current is said by the file's pointer alone.
+ * <p>Each policy file that was ever released has an index entry under {@code tune/source/}, so that policies can be
+ * found without scanning all files. Only the file's pointer says which release is current.
  *
- * <p>Safe for all threads.
+ * <p>Thread-safe.
  */
 public final class PolicyTexts {
     /** The suffix of files that hold policies. */
@@ -50,15 +50,14 @@ public final class PolicyTexts {
         this.steps = steps;
     }
 
-    /** Whether the file holds policies. */
     public static boolean isPolicy(Coordinate file) {
         return file.file().endsWith(SUFFIX);
     }
 
     /**
-     * The policies of a text.
+     * Parses the policies in a text.
      *
-     * @throws AttuneException {@code INVALID_ARGUMENT} with the place of the first mistake
+     * @throws AttuneException {@code INVALID_ARGUMENT} with the position of the first error
      */
     public List<Policy> read(Coordinate file, String text) {
         return checkMetadata(file, new PolicyReader(Language.shared(), steps).read(text));
@@ -94,29 +93,29 @@ public final class PolicyTexts {
                 compilation, LargeWork.executorFor(COMPILE_WEIGHT * length, Runnable::run));
     }
 
-    /** What is written with every release of such a file. */
+    /** Returns the write of a policy file's index entry, which accompanies each of its releases. */
     public static Operation noted(Coordinate file) {
         String path = file.environment() + "/" + file.application() + "/" + file.cluster() + "/"
                 + Names.toSegment(file.file());
         return Operation.Put.of(SystemKeys.of(SOURCES + path), Bytes.EMPTY);
     }
 
-    /** The notes of all files that hold, or held, policies. */
+    /** Returns the key range of all index entries, including those of deleted files. */
     public static KeyRange sources() {
         return KeyRange.prefix(SystemKeys.of(SOURCES));
     }
 
-    /** The notes of the files that hold, or held, policies for a cluster of an application. */
+    /** Returns the key range of the index entries for one overlay of an application. */
     static KeyRange sources(String environment, String application, String cluster) {
         return KeyRange.prefix(SystemKeys.of(SOURCES + environment + "/" + application + "/" + cluster + "/"));
     }
 
-    /** Returns the notes below a path, such as {@code ENVIRONMENT/} or {@code ENVIRONMENT/APPLICATION/}. */
+    /** Returns the index entries below a path, such as {@code ENVIRONMENT/} or {@code ENVIRONMENT/APPLICATION/}. */
     static KeyRange sourcesBelow(String path) {
         return KeyRange.prefix(SystemKeys.of(SOURCES + path));
     }
 
-    /** The file that a note is about. */
+    /** Returns the file that an index entry names. */
     public static Coordinate source(Bytes key) {
         String[] parts = key.toUtf8().substring(1 + SOURCES.length()).split("/", -1);
         if (parts.length != 4) throw new IllegalArgumentException("key: " + key + " (expected: a file of policies)");

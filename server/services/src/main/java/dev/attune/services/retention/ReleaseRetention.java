@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Removes releases that an environment does not keep: older than its days and behind its newest ones. A release that
- * anybody is served, stable or gray, is never removed; the compare on the file's pointer sees to that.
+ * Deletes the releases that exceed both the age and the count that an environment retains. A stable or canary release
+ * that is being served is never deleted, which a condition on the file's pointer ensures.
  */
 public final class ReleaseRetention {
     private static final int BATCH = 50;
@@ -58,14 +58,14 @@ public final class ReleaseRetention {
         return new ExposureScanner(reads).scan(file);
     }
 
-    /** Every environment. */
+    /** Applies the retention settings of every environment. */
     public void run() {
         Operation.Range keys = Operation.Range.of(EnvironmentSettings.all()).withView(Operation.View.KEYS_ONLY);
         KeyspaceClient.Found found = reads.found(keys, ReadLevel.LINEARIZABLE);
         IndependentSteps.runAll(found.keyValues(), each -> run(EnvironmentSettings.environmentOf(each.key())));
     }
 
-    /** One environment; returns how many releases were removed. */
+    /** Applies the retention settings of one environment, and returns the number of deleted releases. */
     public int run(String environment) {
         Optional<KeyValue> found = reads.one(EnvironmentSettings.key(environment), ReadLevel.LINEARIZABLE);
         EnvironmentSettings rules =
@@ -99,7 +99,7 @@ public final class ReleaseRetention {
         if (found.isEmpty()) return 0;
         Pointer pointer = Pointer.decode(found.get());
         long end = pointer.latest() - rules.keepReleases() + 1;
-        // A rollout may have to go back to a release that is not current any more.
+        // A rollout may have to roll back to a release that is not current any more.
         if (end <= 1 || pointer.hold() != null) return 0;
         KeyRange old = FileKeys.releases(file, 1, end);
         long before = clock.millis() - Duration.ofDays(rules.keepDays()).toMillis();

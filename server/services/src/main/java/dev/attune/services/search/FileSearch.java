@@ -52,9 +52,9 @@ public final class FileSearch {
     }
 
     /**
-     * What to find and where.
+     * A search request.
      *
-     * @param text in keys, values and names, whatever its case
+     * @param text a case-insensitive substring of a key, value, line or file name
      */
     public record Criteria(
             String text,
@@ -69,7 +69,7 @@ public final class FileSearch {
         return new SearchResponse(search.hits, !all);
     }
 
-    /** One search under way; one step at a time touches it. */
+    /** The state of one search. Not thread-safe. */
     private final class Running {
         private final Principal caller;
         private final Criteria criteria;

@@ -33,7 +33,7 @@ public final class MissingKeyScanner {
         this.keys = keys;
     }
 
-    /** Returns the IDs of the missing keys, as of the last scan. Callable from any thread. */
+    /** Returns the IDs of the missing keys, as of the last scan. Thread-safe. */
     public List<String> missing() {
         return missing;
     }

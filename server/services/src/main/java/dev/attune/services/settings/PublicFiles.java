@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Finds a public file by its name alone. That takes the settings of a whole environment, so a fleet that asks at one revision
- * shares one search. Checks no rights. Safe for all threads.
+ * Finds a public file by its name alone. That reads the settings of a whole environment, so the result is cached for a
+ * fleet that reads at one revision. Checks no permissions. Thread-safe.
  */
 final class PublicFiles {
     private static final int KEPT_MAX = 1_024;

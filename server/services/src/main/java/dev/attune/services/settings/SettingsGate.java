@@ -6,13 +6,16 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.files.FileSnapshot;
 
-/** Keeps callers who are no administrators of an environment from bypassing its approvals, freezes and policies through the settings of a file. */
+/**
+ * Keeps callers who are not administrators of an environment from bypassing its approvals, freezes and policies through
+ * the settings of a file.
+ */
 final class SettingsGate {
     private SettingsGate() {}
 
     /**
-     * Admits settings from a caller who is no administrator of the environment. Settings that decide what clients get may
-     * not change without approval. Neither may a schema.
+     * Admits settings from a caller who is not an administrator of the environment. Settings that decide what clients
+     * get may not change without approval. Neither may a schema.
      *
      * @param hasContent whether the file has a release in any overlay, or content that was submitted for approval
      * @param nameIsTaken whether another public file has the same name
@@ -40,7 +43,10 @@ final class SettingsGate {
                             + " or change its tags nacos.dataId and nacos.type");
     }
 
-    /** Admits settings from a caller who is no administrator of the environment, in an application that has policies. */
+    /**
+     * Admits settings from a caller who is not an administrator of the environment, in an application that has
+     * policies.
+     */
     static void admitSettingsUnderPolicies(FileSnapshot snapshot, FileSettings wanted) {
         if (new SettingsEdit(snapshot.settings(), wanted).changesAlias())
             throw new AttuneException(

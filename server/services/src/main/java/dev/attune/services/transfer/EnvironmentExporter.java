@@ -25,14 +25,15 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * An environment as a zip: {@code application/cluster/file} for every current file and, when asked for, {@value
- * #SETTINGS} with what is said about the files and the environment, and with what the zip leaves out.
+ * Exports an environment as a zip file, with an entry {@code application/cluster/file} for every current file. On
+ * request it adds {@value #SETTINGS}, which has the settings of the files and the environment, and lists what the
+ * export omits.
  */
 public final class EnvironmentExporter {
-    /** The entry that holds everything but texts. */
+    /** The name of the manifest entry. */
     static final String SETTINGS = "attune.json";
 
-    /** As many as an import takes. */
+    /** The maximum number of files that an import accepts. */
     private static final int FILES_MAX = 10_000;
 
     // The chunks on their way to the client, and one release in its stored and its decoded form.
@@ -52,8 +53,8 @@ public final class EnvironmentExporter {
     /**
      * What to export.
      *
-     * @param application only this one; empty for all
-     * @param whole with {@value #SETTINGS}
+     * @param application the only application to export; empty for all
+     * @param whole whether to include {@value #SETTINGS}
      */
     public record Criteria(String environment, Optional<String> application, boolean whole) {}
 
@@ -125,7 +126,7 @@ public final class EnvironmentExporter {
 
     /** Returns a manifest that reads the settings of each file while it is being written. */
     private ExportManifest describe(Principal caller, Criteria criteria, List<ExportedFile> all) {
-        // One application is a part of an environment, whose rules do not come with it.
+        // The export of one application omits the environment's settings.
         var rules = criteria.application.isEmpty()
                 ? SettingsJson.toResponse(settings.environment(caller, criteria.environment))
                 : null;

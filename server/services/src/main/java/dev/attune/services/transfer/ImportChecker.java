@@ -40,8 +40,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what importing texts would do, file by file, and changes nothing: whether each is new, changed, the same or not
- * valid. Secret values that were sealed for another environment come back sealed for this one, or are left out.
+ * Runs an import as a dry run, and reports for each file whether it is new, changed, unchanged or invalid. Secrets that
+ * were encrypted for another environment are returned encrypted for this one, or are omitted.
  */
 public final class ImportChecker {
     private static final int FILES_MAX = 100;
@@ -59,7 +59,7 @@ public final class ImportChecker {
         this.settings = settings;
     }
 
-    /** A text that was looked at; the problem is null when it may be released. */
+    /** A checked file. The problem is null if the file may be released. */
     private record Seen(Coordinate file, Bytes given, Bytes text, @Nullable String problem, List<String> unset) {}
 
     public ImportCheckResponse of(Principal caller, String environment, ImportCheckRequest body) {

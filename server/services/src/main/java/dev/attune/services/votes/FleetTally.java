@@ -25,7 +25,9 @@ public final class FleetTally {
     private int inactive;
     private String inactiveExample = "";
 
-    /** @param unheard stands for the instances on nodes that have not responded */
+    /**
+     * @param unheard placeholders for the instances on nodes that have not responded
+     */
     FleetTally(Collection<NodeTally> nodes, List<Response> unheard) {
         for (NodeTally node : nodes) {
             node.agreed().forEach((application, count) -> agreed.merge(application, count, Integer::sum));
@@ -61,7 +63,7 @@ public final class FleetTally {
                         each.instance(), each.state() == State.REJECTED, each.reason()));
     }
 
-    /** Returns the silent instances of the applications of which no instance has voted. */
+    /** Returns the unresponsive instances of the applications of which no instance has voted. */
     public Optional<String> findUnvoted() {
         return join(select(State::hasNotResponded)
                 .filter(each -> !agreed.containsKey(each.application()))

@@ -29,7 +29,7 @@ record NodeTally(
         return new NodeTally(version, agreed, others, joined, inactive, inactiveExample, applications);
     }
 
-    /** Returns what this vote says about the reports until the node has sent them: its silent instances are not waited for. */
+    /** Returns the tally to assume until the node sends its reports. Instances that did not vote are not waited for. */
     NodeTally beforeReports() {
         List<Response> unasked = others.stream()
                 .map(each -> each.state().hasNotResponded() ? each.with(Response.State.SILENT, "") : each)

@@ -4,7 +4,7 @@ import dev.attune.model.rollout.Answer;
 import java.util.Optional;
 
 /**
- * What one instance has said in the current step of a round.
+ * The response of one instance in the current step of a round.
  *
  * @param instance the name in messages, such as {@code orders/orders-1}
  */

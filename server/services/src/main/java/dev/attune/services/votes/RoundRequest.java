@@ -10,13 +10,13 @@ import dev.attune.services.subscribe.ProposedWrite;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a round on one node to a step, and waits briefly for news. Idempotent. It travels between versions, so its fields must stay
- * compatible.
+ * Advances a round on one node to a step, and waits briefly for new responses. Idempotent. It travels between versions,
+ * so its fields must stay compatible.
  *
  * @param proposal null once the node has the round
  */
 record RoundRequest(Header header, @Nullable ProposedWrite proposal) {
-    /** What the instances are sent. */
+    /** The step to advance to. */
     enum Step {
         PREPARE,
         DRY_RUN,

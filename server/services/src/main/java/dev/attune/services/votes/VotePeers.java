@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The other nodes, as a {@link Poll} reaches them. Callable from any thread; never blocks. */
+/** The other nodes, as a {@link Poll} reaches them. Thread-safe; never blocks. */
 public interface VotePeers {
     /** The peers of a single node. */
     VotePeers NONE = new VotePeers() {

@@ -50,7 +50,7 @@ final class VoteRound {
         return number;
     }
 
-    /** Returns when the writer's node last showed interest. */
+    /** Returns the time of the last request from the writer's node. */
     long requestedNanos() {
         return requestedNanos;
     }
@@ -122,7 +122,9 @@ final class VoteRound {
         }
     }
 
-    /** @param abort whether to tell the voters that the write will not come */
+    /**
+     * @param abort whether to notify the voters that the write will not come
+     */
     synchronized void close(boolean abort) {
         boolean prepared = abort && directive.kind() == Directive.Kind.PREPARE;
         for (Voter voter : responses.keySet()) {

@@ -102,7 +102,7 @@ public final class DeliveryDispatcher {
         queueMemory.resize(busyUntil.size() * QUEUE_BYTES);
     }
 
-    /** Sends from one queue until it has to pause. Each attempt waits behind those of the other queues. */
+    /** Sends from one queue until it has to pause. Each attempt is queued after those of the other queues. */
     private void drain(KeyRange queue) {
         keys.async()
                 .found(

@@ -6,7 +6,7 @@ import dev.attune.model.kv.SystemKeys;
 import java.util.List;
 
 /**
- * A release past approvals and freezes. Add {@link #raise()} to its transaction.
+ * A release that bypasses approvals and freezes. Add {@link #raise()} to its transaction.
  *
  * @param files the first {@link Notification#FILES_MAX} files, with their release numbers
  */

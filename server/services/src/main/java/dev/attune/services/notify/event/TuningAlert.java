@@ -6,8 +6,9 @@ import dev.attune.model.kv.SystemKeys;
 import java.util.Locale;
 
 /**
- * A tuning event that people should hear of. Add {@link #raise()} to the transaction that records the event. Each committed put is sent to
- * the environment's notification channels, so raise an alert once per incident, not once per iteration.
+ * A tuning event that people should be notified of. Add {@link #raise()} to the transaction that records the event.
+ * Each committed put is sent to the environment's notification channels, so raise an alert once per incident, not once
+ * per iteration.
  *
  * @param message one or two sentences for people, without secret values
  */

@@ -40,12 +40,12 @@ public final class AccessKeys {
      *
      * @throws AttuneException {@code FAILED_PRECONDITION} if this node has no encryption key; no token is created then
      */
-    public TokenService.Created keep(Principal caller, String application, Supplier<TokenService.Created> made) {
+    public TokenService.Created keep(Principal caller, String application, Supplier<TokenService.Created> create) {
         caller.require(Permission.ADMIN);
         // Check that encryption works first. Otherwise a token would be created that nobody ever receives.
-        secrets.sealed(place(application), "");
-        TokenService.Created token = made.get();
-        SigningKey key = new SigningKey(application, secrets.sealed(place(application), token.token()));
+        secrets.sealed(toAddress(application), "");
+        TokenService.Created token = create.get();
+        SigningKey key = new SigningKey(application, secrets.sealed(toAddress(application), token.token()));
         Operation put = Operation.Put.of(SigningKey.key(token.record().id()), key.encode());
         reads.run(new Operation.Txn(List.of(), List.of(put), List.of()));
         return token;
@@ -65,7 +65,7 @@ public final class AccessKeys {
                 SigningKey key = SigningKey.decode(each.value());
                 if (!key.application().equals(application)) continue;
                 any = true;
-                String token = secrets.reveal(place(application), key.sealed(), null);
+                String token = secrets.reveal(toAddress(application), key.sealed(), null);
                 if (signed.test(token))
                     return tokens.authenticate(Optional.of(token)).thenApply(Optional::of);
             }
@@ -77,7 +77,7 @@ public final class AccessKeys {
         });
     }
 
-    private static Coordinate place(String application) {
+    private static Coordinate toAddress(String application) {
         return new Coordinate(EVERYWHERE, application, Coordinate.DEFAULT_CLUSTER, FILE);
     }
 }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrowserSessions {
     private static final int PER_TOKEN_MAX = 20;
-    private static final char OF = '.';
+    private static final char SEPARATOR = '.';
     private static final Pattern FORM = Pattern.compile("[0-9a-f]{16}\\.[A-Za-z0-9_-]{43}");
 
     private final TokenService tokens;
@@ -87,7 +87,7 @@ public final class BrowserSessions {
 
     /** Whether the caller uses a session, and not a token itself. */
     public static boolean isSession(Principal caller) {
-        return caller.tokenId().indexOf(OF) > 0;
+        return caller.tokenId().indexOf(SEPARATOR) > 0;
     }
 
     /** Returns the id of the caller's token, or of the token that opened the caller's session. */
@@ -114,10 +114,10 @@ public final class BrowserSessions {
 
     /** Opens the session of a link, once. */
     public Opened follow(String code) {
-        if (!FORM.matcher(code).matches()) throw usedUp();
+        if (!FORM.matcher(code).matches()) throw createInvalidLinkError();
         Bytes link = Kind.LINK.key(code);
         Optional<KeyValue> found = reads.one(link, ReadLevel.LINEARIZABLE);
-        if (found.filter(this::isValid).isEmpty()) throw usedUp();
+        if (found.filter(this::isValid).isEmpty()) throw createInvalidLinkError();
         Principal holder = Futures.await(tokens.holder(tokenOf(code)));
         return add(
                 Kind.SESSION,
@@ -132,7 +132,7 @@ public final class BrowserSessions {
         caller.require(Permission.KNOWN);
         if (!isSession(caller))
             throw new AttuneException(ErrorCode.NOT_FOUND, "This caller has a token, not a session.");
-        String id = caller.tokenId().replace(OF, '/');
+        String id = caller.tokenId().replace(SEPARATOR, '/');
         List<Operation> writes = List.of(
                 new Operation.Delete(KeyRange.prefix(SystemKeys.of(Kind.SESSION.folder + id)), false),
                 audit.record(caller.name(), "session.end", caller.tokenId(), ""));
@@ -185,24 +185,24 @@ public final class BrowserSessions {
     private Opened add(Kind kind, Principal holder, List<Compare> when, List<Operation> also, @Nullable String action) {
         long now = clock.millis();
         long latest = now + kind.validMax.toMillis();
-        long ends = holder.expiresMillis() == 0 ? latest : Math.min(latest, holder.expiresMillis());
+        long expiresMillis = holder.expiresMillis() == 0 ? latest : Math.min(latest, holder.expiresMillis());
         byte[] bits = new byte[32];
         random.nextBytes(bits);
         String secret =
-                holder.tokenId() + OF + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
+                holder.tokenId() + SEPARATOR + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
         Bytes key = kind.key(secret);
         List<KeyValue> known = reads.range(kind.ofToken(holder.tokenId()), ReadLevel.LINEARIZABLE);
         List<Operation> writes = new ArrayList<>(also);
-        surplus(known).forEach(each -> writes.add(Operation.Delete.of(each.key())));
-        writes.add(Operation.Put.of(key, Records.write(new Stored(ends))));
+        findSurplus(known).forEach(each -> writes.add(Operation.Delete.of(each.key())));
+        writes.add(Operation.Put.of(key, Records.write(new Stored(expiresMillis))));
         if (action != null) writes.add(audit.record(holder.name(), action, idOfKey(key), ""));
         KeyspaceClient.Done done = reads.run(new Operation.Txn(when, writes, List.of()));
-        if (!done.succeeded()) throw usedUp();
-        return new Opened(secret, ends);
+        if (!done.succeeded()) throw createInvalidLinkError();
+        return new Opened(secret, expiresMillis);
     }
 
     /** Returns the expired entries, and the oldest ones if a new entry would exceed the limit. */
-    private List<KeyValue> surplus(List<KeyValue> known) {
+    private List<KeyValue> findSurplus(List<KeyValue> known) {
         List<KeyValue> surplus = new ArrayList<>();
         List<KeyValue> valid = new ArrayList<>();
         for (KeyValue each : known) (isValid(each) ? valid : surplus).add(each);
@@ -224,14 +224,14 @@ public final class BrowserSessions {
                     ErrorCode.PERMISSION_DENIED, "A session cannot make another (needed: the token itself).");
     }
 
-    private static AttuneException usedUp() {
+    private static AttuneException createInvalidLinkError() {
         return new AttuneException(
                 ErrorCode.UNAUTHENTICATED,
                 "This link was used before or is older than a minute. Make a new one: attune console");
     }
 
     private static String tokenOf(String secret) {
-        return secret.substring(0, secret.indexOf(OF));
+        return secret.substring(0, secret.indexOf(SEPARATOR));
     }
 
     /** Returns the key range of all sessions. */
@@ -249,6 +249,6 @@ public final class BrowserSessions {
     /** Returns a session's id, which consists of its token's id and a hash prefix, and does not reveal the secret. */
     static String idOfKey(Bytes key) {
         String[] parts = key.toUtf8().split("/", -1);
-        return parts[1] + OF + parts[2].substring(0, 16);
+        return parts[1] + SEPARATOR + parts[2].substring(0, 16);
     }
 }

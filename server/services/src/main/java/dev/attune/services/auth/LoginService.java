@@ -143,14 +143,14 @@ public final class LoginService {
     Planned plan(String name, Role role, Scope scope, LoginSource source) {
         long now = clock.millis();
         String token = TokenService.generate(random);
-        TokenRecord made =
+        TokenRecord created =
                 new TokenRecord(TokenRecord.hashOf(token), name, role, now, now + VALID.toMillis(), scope, source);
-        reads.requireFeatureIf(made.needsSource(), ClusterFeature.USERS);
+        reads.requireFeatureIf(created.needsSource(), ClusterFeature.USERS);
         List<Operation> writes = new ArrayList<>();
-        surplus(logins(""), name, now).forEach(each -> writes.addAll(end(each)));
-        writes.add(Operation.Put.of(made.key(), made.value()));
-        writes.add(audit.record(name, "login", made.id(), role.word() + " " + scope.groups() + " " + source.word()));
-        return new Planned(new TokenService.Created(token, made), writes);
+        findSurplus(logins(""), name, now).forEach(each -> writes.addAll(end(each)));
+        writes.add(Operation.Put.of(created.key(), created.value()));
+        writes.add(audit.record(name, "login", created.id(), role.word() + " " + scope.groups() + " " + source.word()));
+        return new Planned(new TokenService.Created(token, created), writes);
     }
 
     List<TokenRecord> listActive(String name, LoginSource source) {
@@ -172,7 +172,7 @@ public final class LoginService {
     }
 
     /** Returns the logins to delete: this person's oldest ones beyond the limit, and everybody's expired ones. */
-    private static List<TokenRecord> surplus(List<TokenRecord> logins, String name, long now) {
+    private static List<TokenRecord> findSurplus(List<TokenRecord> logins, String name, long now) {
         Stream<TokenRecord> oldest = logins.stream()
                 .filter(each -> each.name().equals(name) && !each.isExpired(now))
                 .sorted(Comparator.comparingLong(TokenRecord::createdMillis).reversed())

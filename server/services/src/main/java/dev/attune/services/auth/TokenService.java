@@ -179,16 +179,16 @@ public final class TokenService implements Authorizer {
         requireScopeForRole(role, scope);
         CallerNames.require(name);
         long now = clock.millis();
-        long ends = validFor.map(time -> now + within(time).toMillis()).orElse(0L);
+        long expiresMillis = validFor.map(time -> now + requireValidLifetime(time).toMillis()).orElse(0L);
         String token = generate(random);
-        TokenRecord made = new TokenRecord(TokenRecord.hashOf(token), name, role, now, ends, scope, LoginSource.NONE);
+        TokenRecord created = new TokenRecord(TokenRecord.hashOf(token), name, role, now, expiresMillis, scope, LoginSource.NONE);
         List<Operation> writes = List.of(
-                Operation.Put.of(made.key(), made.value()),
-                audit.record(caller.name(), "token.create", made.id() + " " + name, role.word()));
+                Operation.Put.of(created.key(), created.value()),
+                audit.record(caller.name(), "token.create", created.id() + " " + name, role.word()));
         scope.requireFeatures(reads);
-        reads.requireFeatureIf(made.needsSource(), ClusterFeature.USERS);
+        reads.requireFeatureIf(created.needsSource(), ClusterFeature.USERS);
         reads.run(new Operation.Txn(List.of(), writes, List.of()));
-        return new Created(token, made);
+        return new Created(token, created);
     }
 
     private static void requireScopeForRole(Role role, Scope scope) {
@@ -199,7 +199,7 @@ public final class TokenService implements Authorizer {
                             + " (expected: with the role scoped, and only with it)");
     }
 
-    private static Duration within(Duration time) {
+    private static Duration requireValidLifetime(Duration time) {
         if (time.compareTo(VALID_MIN) < 0 || time.compareTo(VALID_MAX) > 0)
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
@@ -311,38 +311,38 @@ public final class TokenService implements Authorizer {
 
     /** Registers a listener for all future permission changes. */
     public void onChanged(RightsListener listener) {
-        follow(KeyRange.prefix(TokenRecord.folder()), true, listener, each -> {
+        watch(KeyRange.prefix(TokenRecord.folder()), true, listener, each -> {
             if (each.isDelete() || (each.previous() != null && !isSame(each)))
                 listener.tokenRevoked(
                         TokenRecord.idOfKey(each.keyValue().key()),
                         each.keyValue().modRevision());
         });
-        follow(
+        watch(
                 BrowserSessions.all(),
                 false,
                 listener,
                 each -> listener.tokenRevoked(
                         BrowserSessions.idOfKey(each.keyValue().key()),
                         each.keyValue().modRevision()));
-        follow(TrustService.allRules(), true, listener, each -> {
+        watch(TrustService.allRules(), true, listener, each -> {
             if (each.isDelete() || !isSame(each))
                 listener.groupChanged(
                         TrustService.toGroup(TrustService.nameOf(each.keyValue().key())),
                         each.keyValue().modRevision());
         });
-        follow(Scope.allGroups(), true, listener, each -> {
+        watch(Scope.allGroups(), true, listener, each -> {
             if (each.isDelete() || !isSame(each))
                 listener.groupChanged(
                         Scope.groupOf(each.keyValue().key()), each.keyValue().modRevision());
         });
     }
 
-    private void follow(KeyRange range, boolean puts, RightsListener listener, Consumer<Event> then) {
+    private void watch(KeyRange range, boolean puts, RightsListener listener, Consumer<Event> then) {
         keyspace.watch(new WatchSpec(range, 0, puts, puts, true, false, 0), message -> {
             if (message instanceof WatchEvents events) events.events().forEach(then);
             if (message instanceof WatchMessage.Cancelled) {
                 // Events may have been missed, so the listener must distrust all permissions.
-                follow(range, puts, listener, then);
+                watch(range, puts, listener, then);
                 listener.unknown();
             }
             return true;

@@ -21,7 +21,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.changes.StoredChanges.Held;
+import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ListLimit;
@@ -86,7 +86,7 @@ final class ChangeReleases {
         return pipeline.prepare(new Batch(edits, draft(change, "check"), Clearance.FULL));
     }
 
-    private Batch toBatch(Held held, List<Bytes> texts, String who) {
+    private Batch toBatch(StoredChange held, List<Bytes> texts, String who) {
         List<FileEdit> edits = pipeline.rebase(items(held.environment(), held.change(), texts));
         String reason = held.emergency();
         // A canary rule cannot follow a rollout policy, so the gate must refuse it.
@@ -112,7 +112,7 @@ final class ChangeReleases {
     }
 
     /** Returns the files whose edits overlap with a later release. */
-    List<Coordinate> findConflicts(Held held, List<Bytes> texts) {
+    List<Coordinate> findConflicts(StoredChange held, List<Bytes> texts) {
         return held.change().state().isOpen()
                 ? pipeline.findConflicts(items(held.environment(), held.change(), texts))
                 : List.of();
@@ -145,8 +145,8 @@ final class ChangeReleases {
     }
 
     /** Starts the planned rollout of a change, or else that of its rollout policy. Without either, uses the default strategy of the environment. */
-    Delivered<Change> release(Supplier<Held> change, String who) {
-        Held held = change.get();
+    Delivered<Change> release(Supplier<StoredChange> change, String who) {
+        StoredChange held = change.get();
         StartRolloutRequest planned =
                 held.emergency() != null ? null : held.plan().findRollout(held.change());
         if (planned == null) {
@@ -156,13 +156,13 @@ final class ChangeReleases {
         }
         rollOut(held.environment(), requireSamePlan(change, held), who, ReleasePlan.toRequest(held.change(), planned));
         return Delivered.atOnce(
-                stored.held(held.environment(), held.change().id()).change());
+                stored.read(held.environment(), held.change().id()).change());
     }
 
     /** Returns a reader of the change that fails if its plan is not the one that was read first. */
-    static Supplier<Held> requireSamePlan(Supplier<Held> change, Held first) {
+    static Supplier<StoredChange> requireSamePlan(Supplier<StoredChange> change, StoredChange first) {
         return () -> {
-            Held held = change.get();
+            StoredChange held = change.get();
             if (held.plan().equals(first.plan())) return held;
             throw new AttuneException(ErrorCode.CONFLICT, "The release plan was modified concurrently. Try again.");
         };
@@ -179,11 +179,11 @@ final class ChangeReleases {
     }
 
     /** Returns nothing, and writes nothing, if a rollout policy covers the change. */
-    private Optional<Delivered<Change>> deliver(Supplier<Held> change, String who) {
+    private Optional<Delivered<Change>> deliver(Supplier<StoredChange> change, String who) {
         return transactions.run(view -> commitRelease(view, change.get(), who));
     }
 
-    private Optional<Delivered<Change>> commitRelease(StoreView view, Held held, String who) {
+    private Optional<Delivered<Change>> commitRelease(StoreView view, StoredChange held, String who) {
         held.requireReleasable(clock.millis());
         List<Bytes> texts = stored.texts(held.environment(), held.change());
         Batch batch = toBatch(held, texts, who);
@@ -195,7 +195,7 @@ final class ChangeReleases {
         RolloutId rollout = prepared.writes().rollout();
         if (rollout != null) {
             requireRoomForSettings(held);
-            writes.addAll(begun(held, who, rollout.number()));
+            writes.addAll(planRolloutStart(held, who, rollout.number()));
         } else {
             writes.addAll(held.next(next));
             writes.addAll(SettingsEdit.planWrites(held.environment(), next.edits()));
@@ -221,19 +221,19 @@ final class ChangeReleases {
     }
 
     /** Collects the votes of the running instances on an open change, as a dry run. */
-    DryRunVote voteOnDryRun(Held held) {
+    DryRunVote voteOnDryRun(StoredChange held) {
         List<Bytes> texts = stored.texts(held.environment(), held.change());
         List<FileEdit> edits = pipeline.rebase(items(held.environment(), held.change(), texts));
         return pipeline.voteOnDryRun(new Batch(edits, draft(held.change(), "check"), Clearance.FULL));
     }
 
     /** A rollout writes the settings when it commits, which is too late to refuse them. */
-    private void requireRoomForSettings(Held held) {
+    private void requireRoomForSettings(StoredChange held) {
         ListLimit.requireRoom(
                 reads, SettingsEdit.planWrites(held.environment(), held.change().edits()));
     }
 
-    private static String name(Held held) {
+    private static String name(StoredChange held) {
         return held.environment() + "/" + held.change().id();
     }
 
@@ -247,22 +247,22 @@ final class ChangeReleases {
     }
 
     /** Starts one rollout for all edits. The change is released when the rollout commits. */
-    RolloutRecord rollOut(String environment, Supplier<Held> change, String who, RolloutRequest how) {
+    RolloutRecord rollOut(String environment, Supplier<StoredChange> change, String who, RolloutRequest how) {
         return rollouts.start(environment, how, () -> load(change, who), who);
     }
 
-    private RolloutRequest.Load load(Supplier<Held> change, String who) {
-        Held held = change.get();
+    private RolloutRequest.Load load(Supplier<StoredChange> change, String who) {
+        StoredChange held = change.get();
         held.requireReleasable(clock.millis());
         requireRoomForSettings(held);
         List<Bytes> texts = stored.texts(held.environment(), held.change());
         return new RolloutRequest.Load(
                 pipeline.rebase(items(held.environment(), held.change(), texts)),
                 held.change().id(),
-                number -> new TxnAttachments(held.unchanged(), begun(held, who, number)));
+                number -> new TxnAttachments(held.unchanged(), planRolloutStart(held, who, number)));
     }
 
-    private List<Operation> begun(Held held, String who, long rollout) {
+    private List<Operation> planRolloutStart(StoredChange held, String who, long rollout) {
         List<Operation> writes = held.next(held.flow().releasing(held.change(), rollout, clock.millis()));
         writes.add(audit.record(who, "change.release", name(held), "by rollout " + rollout));
         return writes;

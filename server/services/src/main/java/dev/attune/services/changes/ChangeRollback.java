@@ -12,7 +12,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.changes.StoredChanges.Held;
+import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
@@ -45,11 +45,11 @@ public final class ChangeRollback {
     /** The change that undoes another, and a warning about the secrets that it changes. */
     public record Result(Delivered<Change> undo, Optional<String> warning) {}
 
-    Result run(Supplier<Held> change, String undoId, String who, String message) {
+    Result run(Supplier<StoredChange> change, String undoId, String who, String message) {
         return transactions.run(view -> commit(view, change.get(), undoId, who, message));
     }
 
-    private Result commit(StoreView view, Held held, String undoId, String who, String message) {
+    private Result commit(StoreView view, StoredChange held, String undoId, String who, String message) {
         held.flow().requireReleased(held.change());
         String environment = held.environment();
         String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;

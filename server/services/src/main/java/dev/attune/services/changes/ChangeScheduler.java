@@ -3,7 +3,7 @@ package dev.attune.services.changes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.changes.StoredChanges.Due;
-import dev.attune.services.changes.StoredChanges.Held;
+import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.concurrent.IndependentSteps;
 import java.time.Clock;
 import java.util.List;
@@ -31,7 +31,7 @@ final class ChangeScheduler {
 
     /** Releases the due changes. A change that cannot be released stays approved, and its note says why. */
     void releaseDue() {
-        List<Due> planned = stored.due();
+        List<Due> planned = stored.listDue();
         long now = clock.millis();
         long interval = now / WARM_UP_INTERVAL_MILLIS;
         boolean warmsUp = lastWarmUp.getAndSet(interval) != interval;
@@ -45,7 +45,7 @@ final class ChangeScheduler {
     /** Guards need metrics from before the release, and a leader retains only the metrics that were requested. */
     private void warmUpGuards(Due due) {
         try {
-            Held held = stored.held(due.environment(), due.id());
+            StoredChange held = stored.read(due.environment(), due.id());
             releases.prepare(due.environment(), held.change(), held.plan().findRollout(held.change()));
         } catch (AttuneException e) {
             LOG.debug("event=guard-warm-up-failed change={}", due.id(), e);
@@ -55,7 +55,7 @@ final class ChangeScheduler {
     /** The name also goes to the audit log, which must not say that the author released the change in person. */
     private void release(Due due) {
         try {
-            Held held = readIfStillDue(due);
+            StoredChange held = readIfStillDue(due);
             releases.release(() -> readIfStillDue(due), held.change().author() + " (scheduled)");
             LOG.info("event=scheduled-release environment={} change={}", due.environment(), due.id());
         } catch (AttuneException e) {
@@ -65,14 +65,14 @@ final class ChangeScheduler {
         }
     }
 
-    private Held readIfStillDue(Due due) {
-        Held held = stored.held(due.environment(), due.id());
+    private StoredChange readIfStillDue(Due due) {
+        StoredChange held = stored.read(due.environment(), due.id());
         if (held.change().dueMillis() == due.atMillis()) return held;
         throw new AttuneException(ErrorCode.CONFLICT, "The schedule was modified concurrently.");
     }
 
     private void recordRefusal(Due due, AttuneException refusal) {
-        Held held = stored.held(due.environment(), due.id());
+        StoredChange held = stored.read(due.environment(), due.id());
         if (held.change().dueMillis() != due.atMillis()) return;
         LOG.warn("event=scheduled-release-refused environment={} change={}", due.environment(), due.id(), refusal);
         String why = "not released as planned: " + refusal.getMessage();

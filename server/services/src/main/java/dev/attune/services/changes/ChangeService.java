@@ -23,7 +23,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.changes.StoredChanges.Held;
+import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.imports.StaleReferences;
 import dev.attune.services.keyspace.ClusterFeature;
@@ -129,7 +129,7 @@ public final class ChangeService {
             @Nullable StartRolloutRequest rollout,
             List<String> coauthors) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
-        Change change = draft(freshId(), caller, message, clock.millis(), texts).withCoauthors(coauthors);
+        Change change = draft(generateId(), caller, message, clock.millis(), texts).withCoauthors(coauthors);
         return storeDraft(caller, environment, change, texts, new ReleasePlan(rollout, 0, false, null, null));
     }
 
@@ -141,13 +141,13 @@ public final class ChangeService {
     /** Creates a draft with the rollout and the release time that its author requests. */
     Change createWithPlan(Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
-        return storeDraft(caller, environment, draft(freshId(), caller, message, clock.millis(), texts), texts, plan);
+        return storeDraft(caller, environment, draft(generateId(), caller, message, clock.millis(), texts), texts, plan);
     }
 
     private Change storeDraft(Principal caller, String environment, Change change, List<Text> texts, ReleasePlan plan) {
-        checked(environment, change, texts);
+        validate(environment, change, texts);
         Operation planWrite = checkPlan(caller, environment, change, plan);
-        List<Operation> puts = puts(environment, change, texts);
+        List<Operation> puts = planPuts(environment, change, texts);
         puts.add(planWrite);
         puts.add(audit.record(caller.name(), "change.create", environment + "/" + change.id(), change.message()));
         Compare fresh = Compare.absent(Change.key(environment, change.id()));
@@ -193,7 +193,7 @@ public final class ChangeService {
         return stored.listEnvironments().stream().filter(caller.rights()::sees).toList();
     }
 
-    private String freshId() {
+    private String generateId() {
         byte[] unique = new byte[6];
         random.nextBytes(unique);
         return HexFormat.of().formatHex(unique);
@@ -208,7 +208,7 @@ public final class ChangeService {
     /** Replaces the edits and the release plan of a draft. Only its author may. */
     Change edit(Principal caller, String environment, String id, String message, List<Text> given, ReleasePlan plan) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
-        return replaceDraft(caller, held(caller, Verb.EDIT, environment, id), message, texts, plan);
+        return replaceDraft(caller, readAuthorized(caller, Verb.EDIT, environment, id), message, texts, plan);
     }
 
     /** Creates or replaces a draft. Fails with {@code CONFLICT} if it is no longer as the caller has read it. */
@@ -222,12 +222,12 @@ public final class ChangeService {
                     draft(read.id(), caller, message, clock.millis(), texts),
                     texts,
                     ReleasePlan.NONE);
-        Held held = stored.requireVersion(held(caller, Verb.EDIT, environment, read.id()), read);
+        StoredChange held = stored.requireVersion(readAuthorized(caller, Verb.EDIT, environment, read.id()), read);
         return replaceDraft(caller, held, message, texts, ReleasePlan.NONE);
     }
 
     private Change replaceDraft(
-            Principal caller, StoredChanges.Held held, String message, List<Text> texts, ReleasePlan plan) {
+            Principal caller, StoredChanges.StoredChange held, String message, List<Text> texts, ReleasePlan plan) {
         String environment = held.environment();
         String id = held.change().id();
         held.flow().requireOpen(held.change());
@@ -236,9 +236,9 @@ public final class ChangeService {
                     ErrorCode.PERMISSION_DENIED, "Only " + held.change().author() + " may edit this draft.");
         Change next = draft(id, caller, message, held.change().createdMillis(), texts)
                 .withCoauthors(held.change().coauthors());
-        checked(environment, next, texts);
+        validate(environment, next, texts);
         Operation planWrite = checkPlan(caller, environment, next, plan);
-        List<Operation> puts = puts(environment, next, texts);
+        List<Operation> puts = planPuts(environment, next, texts);
         puts.add(planWrite);
         for (int i = texts.size(); i < held.change().edits().size(); i++)
             puts.add(Operation.Delete.of(Change.textKey(environment, id, i)));
@@ -247,7 +247,7 @@ public final class ChangeService {
         return next;
     }
 
-    private static List<Operation> puts(String environment, Change change, List<Text> texts) {
+    private static List<Operation> planPuts(String environment, Change change, List<Text> texts) {
         List<Operation> puts = new ArrayList<>();
         puts.add(Operation.Put.of(Change.key(environment, change.id()), change.encode()));
         for (int i = 0; i < texts.size(); i++)
@@ -256,7 +256,7 @@ public final class ChangeService {
         return puts;
     }
 
-    private PlannedWrites checked(String environment, Change change, List<Text> texts) {
+    private PlannedWrites validate(String environment, Change change, List<Text> texts) {
         ChangeEncryptor.requireSize(
                 texts.size(),
                 texts.stream().mapToLong(each -> each.text().size()).sum());
@@ -318,17 +318,17 @@ public final class ChangeService {
 
     /** Returns a change. Fails with {@code NOT_FOUND}. */
     public Change get(Principal caller, String environment, String id) {
-        return held(caller, Verb.READ, environment, id).change();
+        return readAuthorized(caller, Verb.READ, environment, id).change();
     }
 
     /** Returns the contents of a change in the order of its edits, and records that an approver has read them. */
     public List<Bytes> texts(Principal caller, String environment, String id) {
-        return readForReview(caller, held(caller, Verb.READ, environment, id));
+        return readForReview(caller, readAuthorized(caller, Verb.READ, environment, id));
     }
 
     /** Returns everything that a reviewer needs, and records that an approver has read it. */
     ChangeDetails review(Principal caller, String environment, String id) {
-        Held held = held(caller, Verb.READ, environment, id);
+        StoredChange held = readAuthorized(caller, Verb.READ, environment, id);
         List<Bytes> texts = readForReview(caller, held);
         List<ChangeComment> all = comments.list(environment, id);
         return ChangeJson.toDetails(held, texts, all, releases.findConflicts(held, texts));
@@ -336,13 +336,13 @@ public final class ChangeService {
 
     /** Returns why the guards of the planned rollout cannot be evaluated yet, or an empty string. */
     String checkGuards(Principal caller, String environment, String id) {
-        Held held = held(caller, Verb.READ, environment, id);
+        StoredChange held = readAuthorized(caller, Verb.READ, environment, id);
         return releases.prepare(environment, held.change(), held.plan().findRollout(held.change()));
     }
 
     /** Adds a comment for a caller who may edit, approve or release the change. Approvals are unaffected. */
     ChangeComment comment(Principal caller, String environment, String id, String text) {
-        Held held = held(caller, Verb.READ, environment, id);
+        StoredChange held = readAuthorized(caller, Verb.READ, environment, id);
         requireCommenter(verb -> isAllowed(caller, verb, environment, held.change()));
         return comments.add(environment, id, caller.name(), FreeText.requireNoSecret("comment", text));
     }
@@ -358,14 +358,14 @@ public final class ChangeService {
                     "A comment needs the permission to edit, approve or release the change.");
     }
 
-    private List<Bytes> readForReview(Principal caller, Held held) {
+    private List<Bytes> readForReview(Principal caller, StoredChange held) {
         List<Bytes> texts = stored.texts(held.environment(), held.change());
         if (!mayApproveLater(caller, held)) return texts;
         receipts.recordRead(held, caller.name(), held.digest(texts));
         return texts;
     }
 
-    private static boolean mayApproveLater(Principal caller, Held held) {
+    private static boolean mayApproveLater(Principal caller, StoredChange held) {
         Change change = held.change();
         return change.state() != ChangeState.RELEASED
                 && change.state() != ChangeState.REJECTED
@@ -375,13 +375,13 @@ public final class ChangeService {
                 && isAllowed(caller, Verb.APPROVE, held.environment(), change);
     }
 
-    private String digest(Held held) {
+    private String digest(StoredChange held) {
         return held.digest(stored.texts(held.environment(), held.change()));
     }
 
     /** Submits a change for approval. */
     public Change submit(Principal caller, String environment, String id) {
-        Held held = held(caller, Verb.EDIT, environment, id);
+        StoredChange held = readAuthorized(caller, Verb.EDIT, environment, id);
         return stored.step(
                 held,
                 caller.name(),
@@ -389,7 +389,7 @@ public final class ChangeService {
                 (flow, change) -> scheduleIfApproved(caller, held, flow.submit(change)));
     }
 
-    private Change scheduleIfApproved(Principal caller, Held held, Change next) {
+    private Change scheduleIfApproved(Principal caller, StoredChange held, Change next) {
         boolean mayRelease = isAllowed(caller, Verb.RELEASE, held.environment(), next);
         return held.plan().scheduleIfApproved(held.flow(), next, mayRelease, clock.millis());
     }
@@ -400,7 +400,7 @@ public final class ChangeService {
      * @param reviewed the {@link ChangeDigest} of what the caller reviewed; empty to use what the caller last read
      */
     public Change approve(Principal caller, String environment, String id, String reviewed) {
-        Held held = held(caller, Verb.APPROVE, environment, id);
+        StoredChange held = readAuthorized(caller, Verb.APPROVE, environment, id);
         Change approved = scheduleIfApproved(caller, held, held.flow().approve(held.change(), caller.name()));
         if (held.rules().approvals() > 0
                 && held.level().enables(Behavior.AUTHORS_NEED_OTHERS)
@@ -435,7 +435,7 @@ public final class ChangeService {
 
     /** Turns a change into a draft again. */
     public Change reopen(Principal caller, String environment, String id) {
-        Held held = held(caller, Verb.EDIT, environment, id);
+        StoredChange held = readAuthorized(caller, Verb.EDIT, environment, id);
         List<Operation> receipt = receipts.planReopen(held, digest(held));
         return stored.step(held, caller.name(), "change.reopen", ChangeFlow::reopen, receipt);
     }
@@ -448,7 +448,7 @@ public final class ChangeService {
      */
     public Change schedule(
             Principal caller, String environment, String id, long dueMillis, @Nullable StartRolloutRequest rollout) {
-        Held held = held(caller, Verb.RELEASE, environment, id);
+        StoredChange held = readAuthorized(caller, Verb.RELEASE, environment, id);
         if (dueMillis > 0) held.requireApprovedTime(dueMillis, clock.millis());
         ReleasePlan plan = held.plan().withScheduled(rollout == null ? null : held.requireApprovedRollout(rollout));
         releases.prepare(environment, held.change(), plan.scheduled());
@@ -467,12 +467,12 @@ public final class ChangeService {
             String id,
             String action,
             BiFunction<ChangeFlow, Change, Change> step) {
-        return stored.step(held(caller, verb, environment, id), caller.name(), action, step);
+        return stored.step(readAuthorized(caller, verb, environment, id), caller.name(), action, step);
     }
 
     /** Collects the votes of the running instances on an open change. They run only checks without side effects. */
     public DryRunVote voteOnDryRun(Principal caller, String environment, String id) {
-        Held held = held(caller, Verb.READ, environment, id);
+        StoredChange held = readAuthorized(caller, Verb.READ, environment, id);
         if (!held.change().state().isOpen())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Change " + id + " is not open.");
         return releases.voteOnDryRun(held);
@@ -480,15 +480,15 @@ public final class ChangeService {
 
     /** Releases a change as it was approved: by its planned rollout, its rollout policy or the default strategy of the environment. */
     public Delivered<Change> release(Principal caller, String environment, String id) {
-        return releases.release(() -> held(caller, Verb.RELEASE, environment, id), caller.name());
+        return releases.release(() -> readAuthorized(caller, Verb.RELEASE, environment, id), caller.name());
     }
 
     /** Releases an open change now, bypassing approvals and freezes. The reason is audited and announced. */
     public Delivered<Change> releaseInEmergency(Principal caller, String environment, String id, String reason) {
         caller.require(List.of(Verb.RELEASE, Verb.EMERGENCY), environment, "", "");
         if (reason.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
-        Supplier<Held> change = () -> {
-            Held held = held(caller, Verb.RELEASE, environment, id);
+        Supplier<StoredChange> change = () -> {
+            StoredChange held = readAuthorized(caller, Verb.RELEASE, environment, id);
             held.change()
                     .edits()
                     .forEach(each -> caller.require(held.change().file(environment, each), Verb.EMERGENCY));
@@ -506,7 +506,7 @@ public final class ChangeService {
 
     /** Returns a warning if a request has another strategy than the approved one. */
     Optional<String> checkRollout(Principal caller, String environment, String id, StartRolloutRequest given) {
-        return held(caller, Verb.RELEASE, environment, id).isUnapproved(given)
+        return readAuthorized(caller, Verb.RELEASE, environment, id).isUnapproved(given)
                 ? Optional.of("The approval does not cover this strategy. From compatibility level 3, that is refused.")
                 : Optional.empty();
     }
@@ -526,8 +526,8 @@ public final class ChangeService {
 
     /** Starts the rollout that the caller chooses, or else the one that the author requested. The change is released when that commits. */
     public RolloutRecord rollOut(Principal caller, String environment, String id, StartRolloutRequest given) {
-        Supplier<Held> change = () -> held(caller, Verb.RELEASE, environment, id);
-        Held held = change.get();
+        Supplier<StoredChange> change = () -> readAuthorized(caller, Verb.RELEASE, environment, id);
+        StoredChange held = change.get();
         return releases.rollOut(
                 environment,
                 ChangeReleases.requireSamePlan(change, held),
@@ -537,13 +537,13 @@ public final class ChangeService {
 
     /** Undoes a released change as a whole, as a new change. Fails with {@code CONFLICT} naming the file when one was changed since. */
     public ChangeRollback.Result rollback(Principal caller, String environment, String id, String message) {
-        return rollback.run(() -> held(caller, Verb.ROLLBACK, environment, id), freshId(), caller.name(), message);
+        return rollback.run(() -> readAuthorized(caller, Verb.ROLLBACK, environment, id), generateId(), caller.name(), message);
     }
 
     /** Reads a change, and requires the caller to have the permission on each of its files. */
-    private Held held(Principal caller, Verb verb, String environment, String id) {
+    private StoredChange readAuthorized(Principal caller, Verb verb, String environment, String id) {
         caller.require(List.of(verb), environment, "", "");
-        Held held = stored.held(environment, id);
+        StoredChange held = stored.read(environment, id);
         for (ChangeEdit each : held.change().edits()) {
             if (affectsAllOverlays(verb, each))
                 caller.require(List.of(verb), environment, each.application(), each.file());

@@ -6,7 +6,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.changes.StoredChanges.Held;
+import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
@@ -30,7 +30,7 @@ final class ReviewReceipts {
     }
 
     /** Records that an approver has read this content. Never fails: a missing receipt does not widen what is approved. */
-    void recordRead(Held held, String approver, String digest) {
+    void recordRead(StoredChange held, String approver, String digest) {
         Bytes key = key(held, "by/" + approver);
         try {
             Optional<String> known = find(key);
@@ -43,7 +43,7 @@ final class ReviewReceipts {
     }
 
     /** Returns the operations that retain the digest of the first submitted content when a change is reopened. */
-    List<Operation> planReopen(Held held, String digest) {
+    List<Operation> planReopen(StoredChange held, String digest) {
         Bytes key = key(held, "submitted");
         return find(key).isPresent() ? List.of() : List.of(put(key, digest));
     }
@@ -53,7 +53,7 @@ final class ReviewReceipts {
      *
      * @param reviewed the digest that the approver sent; empty to use the receipts
      */
-    void requireReviewed(Held held, String approver, String reviewed, String current) {
+    void requireReviewed(StoredChange held, String approver, String reviewed, String current) {
         String expected = reviewed.isEmpty()
                 ? reads
                         .keys(List.of(key(held, "by/" + approver), key(held, "submitted")), ReadLevel.LINEARIZABLE)
@@ -78,7 +78,7 @@ final class ReviewReceipts {
         return Operation.Put.of(key, Bytes.utf8(digest));
     }
 
-    private static Bytes key(Held held, String name) {
+    private static Bytes key(StoredChange held, String name) {
         return SystemKeys.of(FOLDER + held.environment() + "/" + held.change().id() + "/" + name);
     }
 }

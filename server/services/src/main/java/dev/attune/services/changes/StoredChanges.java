@@ -56,7 +56,7 @@ final class StoredChanges {
      * @param rules the settings of the environment, with the approvals that the applications of the change need
      * @param emergency the reason to release it bypassing approvals and freezes; otherwise null
      */
-    record Held(
+    record StoredChange(
             String environment,
             Change change,
             long revision,
@@ -65,12 +65,12 @@ final class StoredChanges {
             ReleasePlan plan,
             @Nullable String emergency,
             CompatibilityLevel level) {
-        Held withPlan(ReleasePlan next) {
-            return new Held(environment, change, revision, rules, rulesRevision, next, emergency, level);
+        StoredChange withPlan(ReleasePlan next) {
+            return new StoredChange(environment, change, revision, rules, rulesRevision, next, emergency, level);
         }
 
-        Held inEmergency(String reason) {
-            return new Held(
+        StoredChange inEmergency(String reason) {
+            return new StoredChange(
                     environment,
                     flow().waiveApprovals(change),
                     revision,
@@ -156,7 +156,7 @@ final class StoredChanges {
     }
 
     /** Reads a change. Fails with {@code NOT_FOUND}. */
-    Held held(String environment, String id) {
+    StoredChange read(String environment, String id) {
         List<Operation> ranges = List.of(
                 Operation.Range.of(KeyRange.key(Change.key(environment, id))),
                 Operation.Range.of(KeyRange.key(EnvironmentSettings.key(environment))),
@@ -167,7 +167,7 @@ final class StoredChanges {
         KeyValue plan = found.get(2);
         if (change == null) throw new AttuneException(ErrorCode.NOT_FOUND, "There is no change of this id.");
         Change decoded = Change.decode(change.value());
-        return new Held(
+        return new StoredChange(
                 environment,
                 decoded,
                 change.modRevision(),
@@ -242,7 +242,7 @@ final class StoredChanges {
     record Due(long atMillis, String environment, String id) {}
 
     /** Returns all scheduled releases, earliest first. */
-    List<Due> due() {
+    List<Due> listDue() {
         return reads.range(KeyRange.prefix(SystemKeys.of(DUE)), ReadLevel.STALE).stream()
                 .map(each -> each.key().toUtf8().split("/", -1))
                 .map(parts -> new Due(Long.parseLong(parts[1]), parts[2], parts[3]))
@@ -250,13 +250,13 @@ final class StoredChanges {
     }
 
     /** Commits a state transition. Fails with {@code CONFLICT} if the change was modified concurrently. */
-    Change step(Held held, String who, String action, BiFunction<ChangeFlow, Change, Change> step) {
+    Change step(StoredChange held, String who, String action, BiFunction<ChangeFlow, Change, Change> step) {
         return step(held, who, action, step, List.of());
     }
 
     /** Commits a state transition, with additional operations in the same transaction. */
     Change step(
-            Held held,
+            StoredChange held,
             String who,
             String action,
             BiFunction<ChangeFlow, Change, Change> step,
@@ -270,7 +270,7 @@ final class StoredChanges {
     }
 
     /** Writes if the change is unchanged, and otherwise fails with {@code CONFLICT}. */
-    void run(Held held, List<Operation> writes) {
+    void run(StoredChange held, List<Operation> writes) {
         runIf(held.unchanged(), writes);
     }
 
@@ -281,7 +281,7 @@ final class StoredChanges {
     }
 
     /** Fails with {@code CONFLICT} if the change or its texts differ from a version that was read earlier. */
-    Held requireVersion(Held held, DraftVersion read) {
+    StoredChange requireVersion(StoredChange held, DraftVersion read) {
         List<Bytes> texts = texts(held.environment, held.change);
         if (!read.equals(new DraftVersion(held.change.id(), held.change, texts))) throw createConflict();
         return held;

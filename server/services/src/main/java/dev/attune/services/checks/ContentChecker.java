@@ -72,7 +72,7 @@ public final class ContentChecker {
                 .withCompares(schema);
         if (!PolicyTexts.isPolicy(file)) return bound;
         policyCheck.check(snapshot, content.text(), pending);
-        return bound.with(PolicyTexts.noted(file));
+        return bound.with(PolicyTexts.planIndexEntry(file));
     }
 
     /** Where writes are checked, fails if a connected instance rejects the release that a canary rule serves to it. */

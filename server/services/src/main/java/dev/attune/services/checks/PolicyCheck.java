@@ -74,10 +74,10 @@ final class PolicyCheck {
                         listPending(file, pending).stream())
                 .filter(each -> !each.file().equals(file))
                 .toList();
-        requireOwn(file, policies, others);
+        requireNoConflicts(file, policies, others);
 
         for (Policy each : policies)
-            if (each instanceof TuningPolicy tuning) keys(snapshot, tuning, pending, isActing(tuning, found));
+            if (each instanceof TuningPolicy tuning) checkKeys(snapshot, tuning, pending, isActing(tuning, found));
     }
 
     /** A deployment of a running policy must not fail because restarted instances have not read its keys yet. */
@@ -109,7 +109,7 @@ final class PolicyCheck {
         return found;
     }
 
-    private static void requireOwn(Coordinate file, List<Policy> policies, List<PolicyFiles.Found> others) {
+    private static void requireNoConflicts(Coordinate file, List<Policy> policies, List<PolicyFiles.Found> others) {
         List<PolicyFiles.Found> all = new ArrayList<>(others);
         policies.forEach(each -> all.add(new PolicyFiles.Found(file, each)));
         for (Policy each : policies) {
@@ -154,7 +154,7 @@ final class PolicyCheck {
         }
     }
 
-    private void keys(FileSnapshot snapshot, TuningPolicy policy, PendingFiles pending, boolean acting) {
+    private void checkKeys(FileSnapshot snapshot, TuningPolicy policy, PendingFiles pending, boolean acting) {
         if (policy.lacksDirection() && store.compatibilityLevel().enables(Behavior.GOALS_STATE_DIRECTION))
             throw invalid(policy, TuningPolicy.NO_DIRECTION);
         Coordinate file = snapshot.file();
@@ -167,12 +167,12 @@ final class PolicyCheck {
         FileSnapshot at = snapshot.readOther(target);
         if (next == null && at.pointer().filter(each -> !each.isDeleted()).isEmpty())
             throw invalid(policy, "file: there is no " + target + " (expected: release the file with the keys first)");
-        values(at, policy, (next == null ? at.readCurrentContent() : next), pending);
+        checkValues(at, policy, (next == null ? at.readCurrentContent() : next), pending);
         if (!acting)
             KeyEffectCheck.check(instances, target, policy, snapshot.view().level());
     }
 
-    private void values(FileSnapshot target, TuningPolicy policy, Bytes text, PendingFiles pending) {
+    private void checkValues(FileSnapshot target, TuningPolicy policy, Bytes text, PendingFiles pending) {
         if (target.format() != Format.of(target.file().file()))
             throw invalid(
                     policy,
@@ -182,20 +182,20 @@ final class PolicyCheck {
                 .keys();
         if (keys == null)
             throw invalid(policy, "file: " + target.file().file() + " has no keys (expected: not plain text)");
-        boolean ruled = !target.settings().schema().isEmpty();
+        boolean hasSchema = !target.settings().schema().isEmpty();
 
         for (int i = 0; i < policy.keys().size(); i++) {
             String key = policy.keys().get(i);
-            requireKey(policy, key, keys, ruled);
-            if (!ruled) continue;
-            for (Setting each : settable(policy, i)) fits(target, policy, text, new WantedValue(key, each), pending);
+            requireKey(policy, key, keys, hasSchema);
+            if (!hasSchema) continue;
+            for (Setting each : listSettableValues(policy, i)) requireMatchesSchema(target, policy, text, new WantedValue(key, each), pending);
         }
     }
 
     /** Requires that the key is in the file, unless the file has a schema. A key with a range must be a number. */
-    private static void requireKey(TuningPolicy policy, String key, Map<String, String> keys, boolean ruled) {
+    private static void requireKey(TuningPolicy policy, String key, Map<String, String> keys, boolean hasSchema) {
         String value = keys.get(key);
-        if (value == null && !ruled)
+        if (value == null && !hasSchema)
             throw invalid(
                     policy,
                     "key: " + key + " is not in " + policy.action().file() + " (expected: a key of that file)"
@@ -214,7 +214,7 @@ final class PolicyCheck {
     private record WantedValue(String key, Setting value) {}
 
     /** Returns the values to validate: the ends of the policy's range, and the values of its threshold steps. */
-    private static List<Setting> settable(TuningPolicy policy, int index) {
+    private static List<Setting> listSettableValues(TuningPolicy policy, int index) {
         List<Setting> values = new ArrayList<>();
         if (index < policy.action().ranges().size()) {
             ValueRange range = policy.action().ranges().get(index);
@@ -232,7 +232,7 @@ final class PolicyCheck {
         return values;
     }
 
-    private void fits(
+    private void requireMatchesSchema(
             FileSnapshot target, TuningPolicy policy, Bytes text, WantedValue wantedValue, PendingFiles pending) {
         String name = target.file().file();
         try {

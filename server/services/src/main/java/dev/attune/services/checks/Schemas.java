@@ -26,9 +26,9 @@ import java.util.Optional;
 
 /** Validates contents against the schema in their file's settings, and caches compiled schemas. Thread-safe. */
 final class Schemas {
-    private static final int KEPT_MAX = 64;
+    private static final int CACHED_MAX = 64;
 
-    private final Cache<String, FileSchema> compiled = Caches.createSoft(KEPT_MAX);
+    private final Cache<String, FileSchema> compiled = Caches.createSoft(CACHED_MAX);
 
     /**
      * Returns the conditions under which the schema is unchanged. Fails with {@code INVALID_ARGUMENT} if the content
@@ -59,20 +59,20 @@ final class Schemas {
                         + " (expected: release it first, or remove it from the file's settings)");
     }
 
-    FileSchema schema(StoreView view, Coordinate place, Pointer pointer) {
+    FileSchema schema(StoreView view, Coordinate file, Pointer pointer) {
         FileSchema known = compiled.getIfPresent(pointer.sha256());
         if (known != null) return known;
-        Optional<KeyValue> found = view.get(FileKeys.release(place, pointer.stable()));
+        Optional<KeyValue> found = view.get(FileKeys.release(file, pointer.stable()));
         return compile(
-                place, StoredRelease.decode(found.orElseThrow()).release().text());
+                file, StoredRelease.decode(found.orElseThrow()).release().text());
     }
 
-    private FileSchema compile(Coordinate place, Bytes text) {
+    private FileSchema compile(Coordinate file, Bytes text) {
         String sha256 = Digests.sha256(text);
         FileSchema known = compiled.getIfPresent(sha256);
         if (known != null) return known;
         FileSchema schema =
-                FileSchema.of(Document.read(place.file(), Format.of(place.file()), text, NodeLimits.parsing()));
+                FileSchema.of(Document.read(file.file(), Format.of(file.file()), text, NodeLimits.parsing()));
 
         compiled.put(sha256, schema);
         return schema;

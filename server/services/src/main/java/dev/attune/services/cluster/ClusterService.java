@@ -43,7 +43,7 @@ public final class ClusterService {
 
     /** Adds a learner, or a witness (which will vote and stores no data). */
     public void add(Principal caller, Member member, boolean witness) {
-        recorded(caller, "member.add", member.id(), () -> {
+        runAudited(caller, "member.add", member.id(), () -> {
             if (witness) {
                 Futures.await(cluster.addWitness(member));
             } else {
@@ -54,7 +54,7 @@ public final class ClusterService {
 
     /** Promotes a learner that has caught up to a voter. */
     public void promote(Principal caller, MemberId member) {
-        recorded(caller, "member.promote", member, () -> Futures.await(cluster.promote(member)));
+        runAudited(caller, "member.promote", member, () -> Futures.await(cluster.promote(member)));
     }
 
     /**
@@ -63,7 +63,7 @@ public final class ClusterService {
      * @param force skips the check that a majority of the remaining voters is available
      */
     public void remove(Principal caller, MemberId member, boolean force) {
-        recorded(caller, "member.remove", member, () -> {
+        runAudited(caller, "member.remove", member, () -> {
             if (force) {
                 Futures.await(cluster.remove(member));
             } else {
@@ -100,10 +100,10 @@ public final class ClusterService {
     }
 
     public void transferLeadership(Principal caller, MemberId to) {
-        recorded(caller, "leader.transfer", to, () -> Futures.await(cluster.transferLeadership(to)));
+        runAudited(caller, "leader.transfer", to, () -> Futures.await(cluster.transferLeadership(to)));
     }
 
-    private void recorded(Principal caller, String action, MemberId member, Runnable step) {
+    private void runAudited(Principal caller, String action, MemberId member, Runnable step) {
         caller.require(Permission.ADMIN);
         audit.around(caller.name(), action, member.value(), step);
     }

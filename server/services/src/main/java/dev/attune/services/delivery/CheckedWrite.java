@@ -201,7 +201,7 @@ final class CheckedWrite {
         end(outcome, summary);
         return new DeliveryStatus(votes.countAgreed(), summary, "", null, revision)
                 .warn(Optional.of("no instance has checked the release").filter(text -> votes.countAgreed() == 0))
-                .warn(reports.findSilent()
+                .warn(reports.findUnresponsive()
                         .map(names -> "no response from " + names + ", which will get the release later"))
                 .warn(reports.describeAbstentions());
     }

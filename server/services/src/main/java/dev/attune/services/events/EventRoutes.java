@@ -29,7 +29,7 @@ public final class EventRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.getAsync("/api/v1/events", Permission.KNOWN, "events", this::follow)
+        table.add(Route.getAsync("/api/v1/events", Permission.KNOWN, "events", this::stream)
                 .streams(NoticeEvent.class)
                 .streams(ProgressEvent.class)
                 .streams(CancelledEvent.class)
@@ -40,10 +40,10 @@ public final class EventRoutes implements Routes {
                 .query("from", "first revision wanted; 0 for what comes after now"));
     }
 
-    private CompletableFuture<Reply> follow(Request request) {
+    private CompletableFuture<Reply> stream(Request request) {
         long from = request.afterLastEvent().orElseGet(() -> request.queryLong("from", 0));
         return Reply.events(stream -> {
-                    Keyspace.Watch watch = notices.watch(request.principal(), from, new Teller(stream));
+                    Keyspace.Watch watch = notices.watch(request.principal(), from, new SseListener(stream));
                     stream.onRoom(watch::resume);
                     stream.onClose(watch::close);
                     // Immediately reports the revision up to which the client is up to date.
@@ -52,7 +52,7 @@ public final class EventRoutes implements Routes {
                 .now();
     }
 
-    private record Teller(SseStream stream) implements Notices.Listener {
+    private record SseListener(SseStream stream) implements Notices.Listener {
         @Override
         public boolean changed(long revision, Set<Notice> notices) {
             var json = new NoticeEvent(revision, List.copyOf(notices));

@@ -19,11 +19,11 @@ import java.util.List;
  * permissions. Thread-safe.
  */
 final class ApplicationListings {
-    private static final int KEPT_MAX = 64;
-    private static final int KEPT_FILES_MAX = 256;
+    private static final int CACHED_MAX = 64;
+    private static final int CACHED_FILES_MAX = 256;
 
     private final KeyspaceClient reads;
-    private final Cache<Application, FileListing> kept = Caches.createSoft(KEPT_MAX);
+    private final Cache<Application, FileListing> cache = Caches.createSoft(CACHED_MAX);
 
     private record Application(String environment, String name) {}
 
@@ -33,7 +33,7 @@ final class ApplicationListings {
 
     FileListing of(String environment, String application, ReadLevel level) {
         Application name = new Application(environment, application);
-        FileListing known = kept.getIfPresent(name);
+        FileListing known = cache.getIfPresent(name);
         if (known == null) return read(name, level);
         long revision = reads.readRevision(level);
         return revision == known.revision() ? known : read(name, ReadLevel.atLeast(revision));
@@ -60,7 +60,7 @@ final class ApplicationListings {
         }
         FileListing listing = new FileListing(read.revision(), files);
 
-        if (files.size() <= KEPT_FILES_MAX) kept.put(name, listing);
+        if (files.size() <= CACHED_FILES_MAX) cache.put(name, listing);
         return listing;
     }
 }

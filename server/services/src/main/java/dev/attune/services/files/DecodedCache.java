@@ -12,24 +12,24 @@ import java.util.function.Function;
  * @param <T> the decoded type
  */
 final class DecodedCache<T> {
-    private static final int KEPT_MAX = 4_096;
+    private static final int CACHED_MAX = 4_096;
 
     private final Function<Bytes, T> decode;
-    private final Cache<Bytes, Kept<T>> kept = Caches.createSoft(KEPT_MAX);
+    private final Cache<Bytes, Entry<T>> cache = Caches.createSoft(CACHED_MAX);
 
-    private record Kept<T>(long revision, T value) {}
+    private record Entry<T>(long revision, T value) {}
 
     DecodedCache(Function<Bytes, T> decode) {
         this.decode = decode;
     }
 
     T of(KeyValue found) {
-        Kept<T> known = kept.getIfPresent(found.key());
+        Entry<T> known = cache.getIfPresent(found.key());
         // A key never has two values at one revision.
         if (known != null && known.revision() == found.modRevision()) return known.value();
         T value = decode.apply(found.value());
 
-        kept.put(found.key(), new Kept<>(found.modRevision(), value));
+        cache.put(found.key(), new Entry<>(found.modRevision(), value));
         return value;
     }
 }

@@ -190,22 +190,22 @@ public final class FileRoutes implements Routes {
         String environment = FileRequests.name("environment", request.path("env"));
         int limit = (int) Math.max(1, Math.min(request.queryLong("limit", FILES_OF_PAGE), FILES_OF_PAGE_MAX));
         Coordinate after =
-                request.query("after").map(place -> placed(environment, place)).orElse(null);
+                request.query("after").map(cursor -> parseCursor(environment, cursor)).orElse(null);
         FileListing listing = files.list(request.principal(), environment, after, limit, ReadLevel.of(request));
         List<FileNamePage.Entry> names =
                 listing.files().stream().map(FileRoutes::toName).toList();
         String next =
-                names.size() == limit ? place(listing.files().get(limit - 1).file()) : null;
+                names.size() == limit ? toCursor(listing.files().get(limit - 1).file()) : null;
         return Reply.json(200, new FileNamePage(listing.revision(), names, next))
                 .revision(listing.revision());
     }
 
-    private static String place(Coordinate file) {
+    private static String toCursor(Coordinate file) {
         return file.application() + '/' + file.cluster() + '/' + file.file();
     }
 
-    private static Coordinate placed(String environment, String place) {
-        String[] parts = place.split("/", 3);
+    private static Coordinate parseCursor(String environment, String cursor) {
+        String[] parts = cursor.split("/", 3);
         if (parts.length != 3) throw FileRequests.invalid("after: not understood (expected: application/cluster/file)");
         return FileRequests.checked(() -> new Coordinate(environment, parts[0], parts[1], parts[2]));
     }

@@ -78,7 +78,7 @@ public final class HistoryCompactor {
         RevisionTimeIndex marks = before.with(now, found.revision(), keep);
         long oldest = Math.max(marks.revisionAt(now - keep), found.revision() - settings.keepRevisions());
         try {
-            remember(before, marks, stored);
+            storeMarks(before, marks, stored);
         } catch (AttuneException e) {
             // A full disk refuses the marks, and must still be compacted.
         }
@@ -89,7 +89,7 @@ public final class HistoryCompactor {
         return KeyRange.key(RevisionTimeIndex.key());
     }
 
-    private void remember(RevisionTimeIndex before, RevisionTimeIndex marks, Optional<KeyValue> stored) {
+    private void storeMarks(RevisionTimeIndex before, RevisionTimeIndex marks, Optional<KeyValue> stored) {
         if (marks.equals(before)) return;
         Compare same = Compare.modRevisionIs(
                 RevisionTimeIndex.key(), stored.map(KeyValue::modRevision).orElse(0L));

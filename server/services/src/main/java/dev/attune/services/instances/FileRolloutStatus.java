@@ -43,18 +43,18 @@ public record FileRolloutStatus(
         List<FileRolloutStatus> all = new ArrayList<>();
         for (String file : files) {
             long offered = instance.offered().getOrDefault(file, 0L);
-            InstanceRecord.State said = instance.states().get(file);
+            InstanceRecord.State reported = instance.states().get(file);
             all.add(
-                    said == null
+                    reported == null
                             ? new FileRolloutStatus(file, offered, offered, State.OFFERED, "", null, null)
                             : new FileRolloutStatus(
                                     file,
                                     offered,
-                                    said.release(),
-                                    said.applied() ? State.APPLIED : State.REJECTED,
-                                    said.reason(),
-                                    said.keys(),
-                                    said.running()));
+                                    reported.release(),
+                                    reported.applied() ? State.APPLIED : State.REJECTED,
+                                    reported.reason(),
+                                    reported.keys(),
+                                    reported.running()));
         }
         return all;
     }

@@ -75,7 +75,7 @@ public record InstancePage(List<InstanceRecord> instances, List<Count> counts, i
             return all.toLowerCase(Locale.ROOT).contains(wanted);
         }
 
-        private boolean fits(FileRolloutStatus each) {
+        private boolean matches(FileRolloutStatus each) {
             return (release == 0 || each.release() == release)
                     && (state == null || state == each.state())
                     && (effect == null || each.hasEffect(effect));
@@ -103,9 +103,9 @@ public record InstancePage(List<InstanceRecord> instances, List<Count> counts, i
                 Has has = new Has(each.spec().application(), one.file(), one.release(), one.state());
                 if (counts.merge(has, 1, Integer::sum) == 1) reserve.accept(InstanceSizes.estimateCount(has));
             }
-            if (!criteria.isForAll() && files.stream().noneMatch(criteria::fits)) continue;
+            if (!criteria.isForAll() && files.stream().noneMatch(criteria::matches)) continue;
             found++;
-            if (criteria.after.isEmpty() || place(each).compareTo(criteria.after) > 0) candidates.add(each);
+            if (criteria.after.isEmpty() || toCursor(each).compareTo(criteria.after) > 0) candidates.add(each);
         }
         InstancePage page = truncate(candidates, counts, found, criteria.limit, false);
         List<InstanceRecord> shown = new ArrayList<>();
@@ -144,15 +144,15 @@ public record InstancePage(List<InstanceRecord> instances, List<Count> counts, i
                         .sorted(Comparator.comparing(Count::has, ORDER))
                         .toList(),
                 found,
-                more || end < candidates.size() ? place(candidates.get(end - 1)) : "");
+                more || end < candidates.size() ? toCursor(candidates.get(end - 1)) : "");
     }
 
-    /** Orders applications as their {@link #place}s are ordered. */
+    /** Orders applications as their {@link #toCursor}s are ordered. */
     private static int compareApplications(String first, String second) {
         return first.equals(second) ? 0 : (first + '/').compareTo(second + '/');
     }
 
-    private static String place(InstanceRecord each) {
+    private static String toCursor(InstanceRecord each) {
         return each.spec().application() + '/' + each.spec().id();
     }
 }

@@ -98,11 +98,11 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
                         return;
                     }
                     call.send(response);
-                    again();
+                    continueWithNext();
                 });
     }
 
-    private synchronized void again() {
+    private synchronized void continueWithNext() {
         busy = false;
         next();
     }

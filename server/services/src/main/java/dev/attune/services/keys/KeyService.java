@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Serves raw keys, leases and their history to callers. It checks permissions, confines requests to the users' part of
  * the key space, and audits writes. The server itself uses {@link Keyspace}.
  *
- * <p>Thread-safe; never blocks. A failed permission check is thrown at once, unless it needs a read.
+ * <p>Thread-safe. No method waits for I/O, but some take the store's read lock.
+ * A failed permission check is thrown at once, unless it needs a read.
  */
 public final class KeyService {
     /** Selects every lease. No lease has this id. */

@@ -29,10 +29,10 @@ final class RecordedWrites {
     private final Keyspace keyspace;
     private final KeyspaceClient reads;
     private final Audit audit;
-    private volatile Known known = new Known(0, AuditSettings.DEFAULT);
+    private volatile CachedSettings cached = new CachedSettings(0, AuditSettings.DEFAULT);
 
     /** The settings as of a revision. */
-    private record Known(long revision, AuditSettings settings) {}
+    private record CachedSettings(long revision, AuditSettings settings) {}
 
     RecordedWrites(Keyspace keyspace, Audit audit) {
         this.keyspace = keyspace;
@@ -42,36 +42,36 @@ final class RecordedWrites {
 
     CompletableFuture<CommandResult> write(String who, Command command) {
         if (command instanceof Command.Compact compact)
-            return before(audit.record(who, "keys.compact", "before revision " + compact.revision(), ""), command);
-        return settings().thenCompose(settings -> settings.keys() ? recorded(who, command) : keyspace.write(command));
+            return auditThenWrite(audit.record(who, "keys.compact", "before revision " + compact.revision(), ""), command);
+        return settings().thenCompose(settings -> settings.keys() ? writeAudited(who, command) : keyspace.write(command));
     }
 
     /** Reads the settings from this node's state, so a change takes effect as soon as this node has applied it. */
     private CompletableFuture<AuditSettings> settings() {
-        Operation.Range look =
+        Operation.Range keyOnly =
                 Operation.Range.of(KeyRange.key(AuditSettings.key())).withView(Operation.View.KEYS_ONLY);
-        return reads.async().found(look, ReadLevel.STALE).thenCompose(found -> {
+        return reads.async().found(keyOnly, ReadLevel.STALE).thenCompose(found -> {
             long revision =
                     found.keyValues().isEmpty() ? 0 : found.keyValues().get(0).modRevision();
-            Known have = known;
-            if (have.revision() == revision) return CompletableFuture.completedFuture(have.settings());
-            return reads.async().one(AuditSettings.key(), ReadLevel.STALE).thenApply(this::learn);
+            CachedSettings current = cached;
+            if (current.revision() == revision) return CompletableFuture.completedFuture(current.settings());
+            return reads.async().one(AuditSettings.key(), ReadLevel.STALE).thenApply(this::cacheSettings);
         });
     }
 
-    private AuditSettings learn(java.util.Optional<KeyValue> found) {
-        Known now = found.map(each -> new Known(each.modRevision(), AuditSettings.decode(each.value())))
-                .orElse(new Known(0, AuditSettings.DEFAULT));
-        known = now;
+    private AuditSettings cacheSettings(java.util.Optional<KeyValue> found) {
+        CachedSettings now = found.map(each -> new CachedSettings(each.modRevision(), AuditSettings.decode(each.value())))
+                .orElse(new CachedSettings(0, AuditSettings.DEFAULT));
+        cached = now;
         return now.settings();
     }
 
-    private CompletableFuture<CommandResult> recorded(String who, Command command) {
+    private CompletableFuture<CommandResult> writeAudited(String who, Command command) {
         if (command instanceof Command.GrantLease grant)
-            return before(
+            return auditThenWrite(
                     audit.record(who, "lease.grant", Long.toString(grant.id()), grant.ttlMillis() + " ms"), command);
         if (command instanceof Command.RevokeLease revoke)
-            return before(audit.record(who, "lease.revoke", Long.toString(revoke.id()), ""), command);
+            return auditThenWrite(audit.record(who, "lease.revoke", Long.toString(revoke.id()), ""), command);
         if (!(command instanceof Command.Mutate mutate) || CommandCheck.readsOnly(mutate.operation()))
             return keyspace.write(command);
         Operation operation = mutate.operation();
@@ -87,7 +87,7 @@ final class RecordedWrites {
     }
 
     /** Writes the audit record first. A failure may leave a record without its change, but never the reverse. */
-    private CompletableFuture<CommandResult> before(Operation record, Command command) {
+    private CompletableFuture<CommandResult> auditThenWrite(Operation record, Command command) {
         return reads.async()
                 .run(new Operation.Txn(List.of(), List.of(record), List.of()))
                 .thenCompose(done -> keyspace.write(command));
@@ -101,9 +101,9 @@ final class RecordedWrites {
         return all;
     }
 
-    private static CommandResult withoutRecord(Operation.Txn asked, CommandResult done) {
+    private static CommandResult withoutRecord(Operation.Txn requested, CommandResult done) {
         if (!(done.result() instanceof OperationResult.Txn result)) return done;
-        List<Operation> branch = result.succeeded() ? asked.then() : asked.otherwise();
+        List<Operation> branch = result.succeeded() ? requested.then() : requested.otherwise();
         if (result.results().size() <= branch.size()) return done;
         return CommandResult.ok(
                 done.revision(),
@@ -121,10 +121,10 @@ final class RecordedWrites {
     }
 
     private static String target(Operation operation) {
-        if (operation instanceof Operation.Put put) return shown(put.key());
+        if (operation instanceof Operation.Put put) return describeKey(put.key());
         if (operation instanceof Operation.Delete delete) {
             KeyRange range = delete.range();
-            return range.isSingleKey() ? shown(range.start()) : shown(range.start()) + " … " + shown(range.end());
+            return range.isSingleKey() ? describeKey(range.start()) : describeKey(range.start()) + " … " + describeKey(range.end());
         }
         Operation.Txn txn = (Operation.Txn) operation;
         for (Operation each : txn.then()) if (!CommandCheck.readsOnly(each)) return target(each);
@@ -132,7 +132,7 @@ final class RecordedWrites {
         return "";
     }
 
-    private static String shown(Bytes key) {
+    private static String describeKey(Bytes key) {
         // The size of the key is not yet checked. A character takes at most four bytes.
         Bytes start = Bytes.wrap(Arrays.copyOf(key.unsafeArray(), Math.min(key.size(), 4 * (KEY_SHOWN_MAX + 1))));
         String text = start.toUtf8().replaceAll("\\p{Cntrl}", "?");

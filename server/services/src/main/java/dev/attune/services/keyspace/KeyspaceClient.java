@@ -45,7 +45,7 @@ public final class KeyspaceClient {
         Futures.await(keyspace.requireFeature(feature));
     }
 
-    /** Returns the compatibility level in this node's state. Does not block. */
+    /** Returns the compatibility level in this node's state. Waits at most for the store's read lock. */
     public CompatibilityLevel compatibilityLevel() {
         return keyspace.compatibilityLevel();
     }

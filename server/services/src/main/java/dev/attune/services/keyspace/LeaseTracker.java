@@ -10,7 +10,8 @@ import java.util.function.Consumer;
  * Tracks the remaining TTL of leases, which is not in the log. Only the leader tracks it, and followers query the
  * leader. Granting and revoking are {@link Keyspace#write commands}.
  *
- * <p>Thread-safe; never blocks. Futures fail with {@code LEASE_NOT_FOUND} for an unknown or expired lease, and with
+ * <p>Thread-safe. No method waits for I/O, but {@link #readKeys} and {@link #leases} take the store's read lock.
+ * Futures fail with {@code LEASE_NOT_FOUND} for an unknown or expired lease, and with
  * {@code UNAVAILABLE} without a leader.
  */
 public interface LeaseTracker {

@@ -25,13 +25,13 @@ import java.util.Optional;
  * blocks.
  */
 public final class PolicyCache {
-    private static final int KEPT_MAX = 512;
+    private static final int CACHED_MAX = 512;
     private static final int CACHED_RELEASE_BYTES_MAX = 16 << 10;
 
     private final KeyspaceClient reads;
     private final PolicyTexts texts;
-    private final Cache<Bytes, Release> releases = Caches.createSoft(KEPT_MAX);
-    private final Cache<PageKey, Page> pages = Caches.createSoft(KEPT_MAX);
+    private final Cache<Bytes, Release> releases = Caches.createSoft(CACHED_MAX);
+    private final Cache<PageKey, Page> pages = Caches.createSoft(CACHED_MAX);
 
     /**
      * The parsed content of a policy file.

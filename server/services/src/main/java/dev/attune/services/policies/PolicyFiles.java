@@ -40,9 +40,9 @@ public final class PolicyFiles {
     }
 
     private List<Found> read(StoreView view, KeyRange sources) {
-        List<KeyValue> notes = view.range(sources);
+        List<KeyValue> indexEntries = view.range(sources);
         List<Coordinate> files = new ArrayList<>();
-        for (KeyValue each : notes) files.add(PolicyTexts.source(each.key()));
+        for (KeyValue each : indexEntries) files.add(PolicyTexts.source(each.key()));
         if (files.isEmpty()) return List.of();
         List<KeyValue> pointers =
                 view.getAll(files.stream().map(FileKeys::pointer).toList());

@@ -94,7 +94,7 @@ public final class PolicyTexts {
     }
 
     /** Returns the write of a policy file's index entry, which accompanies each of its releases. */
-    public static Operation noted(Coordinate file) {
+    public static Operation planIndexEntry(Coordinate file) {
         String path = file.environment() + "/" + file.application() + "/" + file.cluster() + "/"
                 + Names.toSegment(file.file());
         return Operation.Put.of(SystemKeys.of(SOURCES + path), Bytes.EMPTY);

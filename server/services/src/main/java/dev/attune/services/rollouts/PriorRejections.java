@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Takes the veto from an instance that rejects a release for the same reason as it rejected its configuration before: the release did
- * not make it worse. The node decides this from the instance's reports, so it works for every client. One for each subscription.
- * Thread-safe.
+ * Ignores the veto of an instance that rejects a release for the same reason as it rejected its configuration before:
+ * the release did not make it worse. The node decides this from the instance's reports, so it works for every client.
+ * One for each subscription. Thread-safe.
  */
 public final class PriorRejections {
     // An instance that never responds must not fill the memory. The oldest directives keep their veto.

@@ -37,15 +37,15 @@ final class RolloutAgent {
     private final Executor lane;
     private final BiConsumer<Runnable, Long> later;
     private final Runnable settle;
-    private final RolloutMetrics meters;
-    private final Map<Long, Seated> seats = new LinkedHashMap<>();
+    private final RolloutMetrics metrics;
+    private final Map<Long, LocalSubscription> seats = new LinkedHashMap<>();
     private final ActiveRollouts rollouts;
     private Agent agent;
     private int inFlight;
     private boolean upgraded;
 
     /** A subscription of this node. */
-    record Seated(
+    record LocalSubscription(
             String environment,
             InstanceRef instance,
             SubscriptionService.Subscription subscription,
@@ -62,7 +62,7 @@ final class RolloutAgent {
             Executor lane,
             BiConsumer<Runnable, Long> later,
             Runnable settle,
-            RolloutMetrics meters) {
+            RolloutMetrics metrics) {
         this.rollouts = rollouts;
         this.agent = new Agent(rollouts);
         this.reads = reads;
@@ -70,7 +70,7 @@ final class RolloutAgent {
         this.lane = lane;
         this.later = later;
         this.settle = settle;
-        this.meters = meters;
+        this.metrics = metrics;
     }
 
     /** Resets the agent before the rollouts are reloaded. Retains the subscriptions. */
@@ -84,7 +84,7 @@ final class RolloutAgent {
         agent.changed(address);
     }
 
-    void joined(long id, Seated seat) {
+    void joined(long id, LocalSubscription seat) {
         seats.put(id, seat);
         agent.subscribed(id, seat.environment, seat.instance, seat.knowsRestarts);
     }
@@ -95,7 +95,7 @@ final class RolloutAgent {
         agent.setUpgraded(upgraded);
     }
 
-    void startFailed(Seated seat, String cause) {
+    void startFailed(LocalSubscription seat, String cause) {
         agent.startFailed(seat.environment, seat.instance, cause);
     }
 
@@ -103,19 +103,19 @@ final class RolloutAgent {
         if (seats.remove(id) != null) agent.unsubscribed(id);
     }
 
-    void departed(Seated seat) {
+    void departed(LocalSubscription seat) {
         agent.departed(seat.environment, seat.instance, clock.millis());
     }
 
     void answered(long id, Answer answer) {
-        if (agent.answered(id, answer)) meters.answered();
-        else meters.refused();
+        if (agent.answered(id, answer)) metrics.answered();
+        else metrics.refused();
     }
 
     /** Sends the due directives and stores the responses. */
     void settle() {
         for (PendingDirective due : agent.due()) {
-            Seated seat = seats.get(due.subscription());
+            LocalSubscription seat = seats.get(due.subscription());
             if (seat != null) seat.subscription.direct(due.directive());
         }
         if (inFlight >= IN_FLIGHT_MAX) return;
@@ -136,12 +136,12 @@ final class RolloutAgent {
                     inFlight--;
                     if (failure != null) LOG.debug("event=rollout-answers-not-written", failure);
                     // One conflict fails the whole batch. The writes that are still valid are retried.
-                    if (failure != null || !done.succeeded()) again(batch);
+                    if (failure != null || !done.succeeded()) retryLater(batch);
                     settle.run();
                 }));
     }
 
-    private void again(List<InstanceWrite> batch) {
+    private void retryLater(List<InstanceWrite> batch) {
         later.accept(
                 () -> {
                     batch.forEach(agent::retry);

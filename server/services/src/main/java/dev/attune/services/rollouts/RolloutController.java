@@ -54,7 +54,7 @@ final class RolloutController {
     private final TransitionWriter writer;
     private final Enrolment enrolment;
     private final Host host;
-    private final TreeMap<RolloutId, Led> led = new TreeMap<>();
+    private final TreeMap<RolloutId, LeaderState> states = new TreeMap<>();
     // The environments with a poll in progress.
     private final Set<String> polling = new HashSet<>();
     private int enrolling;
@@ -87,7 +87,7 @@ final class RolloutController {
     }
 
     /** This leader's in-memory state for one rollout. */
-    private static final class Led {
+    private static final class LeaderState {
         final Presence presence = new Presence();
         final FleetCensus census = new FleetCensus();
         long enrolAtMillis = Long.MIN_VALUE;
@@ -95,7 +95,7 @@ final class RolloutController {
         // The revision that the watch must reach before the next step.
         long awaited;
 
-        @Nullable SortedSet<InstanceRef> concerned;
+        @Nullable SortedSet<InstanceRef> affected;
 
         // Instances that may replace others. One step of the coordinator sees them.
         SortedSet<InstanceRef> newcomers = Collections.emptySortedSet();
@@ -132,57 +132,57 @@ final class RolloutController {
     }
 
     /** Discards the in-memory state, when this node becomes the leader or reloads the rollouts. */
-    void forget() {
-        led.clear();
+    void reset() {
+        states.clear();
     }
 
     /** Evaluates every rollout that has no operation in progress. */
     void settle() {
-        led.keySet().retainAll(rollouts.all().keySet());
+        states.keySet().retainAll(rollouts.all().keySet());
         for (Map.Entry<RolloutId, Rollout> each : rollouts.all().entrySet()) {
-            Led one = led.computeIfAbsent(each.getKey(), none -> new Led());
-            if (!one.busy && rollouts.revision() >= one.awaited) step(each.getKey(), each.getValue(), one);
+            LeaderState state = states.computeIfAbsent(each.getKey(), none -> new LeaderState());
+            if (!state.busy && rollouts.revision() >= state.awaited) step(each.getKey(), each.getValue(), state);
         }
     }
 
-    private void step(RolloutId id, Rollout rollout, Led one) {
+    private void step(RolloutId id, Rollout rollout, LeaderState state) {
         RolloutRecord record = rollout.record();
-        if (record.phase() != Phase.PENDING) one.concerned = null;
-        if (record.phase() == Phase.PENDING && one.concerned == null) {
-            enrol(rollout, one);
+        if (record.phase() != Phase.PENDING) state.affected = null;
+        if (record.phase() == Phase.PENDING && state.affected == null) {
+            enrol(rollout, state);
             return;
         }
-        if (record.phase() == Phase.QUEUED && one.files.isEmpty()) {
-            if (!record.paused() && !rollouts.waits(record)) lookAtFiles(record, one);
+        if (record.phase() == Phase.QUEUED && state.files.isEmpty()) {
+            if (!record.paused() && !rollouts.waits(record)) readPointerStates(record, state);
             return;
         }
-        CoordinatorInput around = around(id, rollout, one);
-        one.files = List.of();
-        one.newcomers = Collections.emptySortedSet();
+        CoordinatorInput input = buildInput(id, rollout, state);
+        state.files = List.of();
+        state.newcomers = Collections.emptySortedSet();
         // Pass a copy, because the targets keep changing while the transaction is built.
-        Coordinator.step(rollout, around)
-                .map(one::annotate)
-                .ifPresent(transition -> carryOut(rollout.copy(), transition, one));
+        Coordinator.step(rollout, input)
+                .map(state::annotate)
+                .ifPresent(transition -> execute(rollout.copy(), transition, state));
     }
 
-    private void enrol(Rollout rollout, Led one) {
-        if (enrolling == CONCURRENT_ENROLMENTS || host.monotonicMillis().getAsLong() < one.enrolAtMillis) return;
+    private void enrol(Rollout rollout, LeaderState state) {
+        if (enrolling == CONCURRENT_ENROLMENTS || host.monotonicMillis().getAsLong() < state.enrolAtMillis) return;
         CompletableFuture<FleetView<FleetCensus.Poll>> polled = enrolment.pollVoters(rollout.record());
-        one.busy = true;
+        state.busy = true;
         enrolling++;
         polled.whenComplete((view, failure) -> {
             host.lane().execute(() -> enrolling--);
-            onLane(one, failure, () -> selectTargets(rollout, one, view));
+            onLane(state, failure, () -> selectTargets(rollout, state, view));
         });
     }
 
-    private void selectTargets(Rollout rollout, Led one, FleetView<FleetCensus.Poll> view) {
+    private void selectTargets(Rollout rollout, LeaderState state, FleetView<FleetCensus.Poll> view) {
         RolloutRecord record = rollout.record();
         FleetCensus.Poll poll = view.value().forStrategy(record.plan().strategy());
-        boolean first = one.enrolAtMillis == Long.MIN_VALUE;
+        boolean first = state.enrolAtMillis == Long.MIN_VALUE;
         long now = host.monotonicMillis().getAsLong();
-        long waitedMillis = one.presence.elapsedMillis(now, record.step());
-        one.enrolAtMillis = now + ENROL_RETRY_MILLIS;
+        long waitedMillis = state.presence.elapsedMillis(now, record.step());
+        state.enrolAtMillis = now + ENROL_RETRY_MILLIS;
         SortedSet<InstanceRef> targets = poll.findTargets().orElse(null);
         if (targets == null) {
             if (first)
@@ -191,19 +191,19 @@ final class RolloutController {
                         record.number(),
                         String.join(",", poll.pending()));
             poll.abortIfOverdue(record, waitedMillis, host.clock().millis())
-                    .ifPresent(abort -> carryOut(rollout.copy(), abort, one));
+                    .ifPresent(abort -> execute(rollout.copy(), abort, state));
         } else if (hasRoomForTargets(targets.size() - rollout.targets().size())) {
-            one.concerned = targets;
-            one.update(view);
-            one.omitted = one.unreachable;
+            state.affected = targets;
+            state.update(view);
+            state.omitted = state.unreachable;
         } else {
             String reason = String.valueOf(host.memory().rollouts().refusal().getMessage());
             if (first) LOG.warn("event=rollout-awaits-memory rollout={} instances={}", record.number(), targets.size());
             if (waitedMillis < FleetCensus.DEADLINE_MILLIS) return;
-            carryOut(
+            execute(
                     rollout.copy(),
                     Coordinator.back(rollout, reason, host.clock().millis()),
-                    one);
+                    state);
         }
     }
 
@@ -211,46 +211,46 @@ final class RolloutController {
     private boolean hasRoomForTargets(int count) {
         MemoryPool share = host.memory().rollouts();
         // The share counts targets only when they are stored.
-        long selected = led.values().stream()
-                .mapToLong(each -> each.concerned == null ? 0 : each.concerned.size())
+        long selected = states.values().stream()
+                .mapToLong(each -> each.affected == null ? 0 : each.affected.size())
                 .sum();
         long used = share.used() + RolloutSizes.estimateTargets(selected);
         long quarter = share.limit() / 4;
         return count <= 0 || used <= quarter || used + RolloutSizes.estimateTargets(count) <= share.limit() + quarter;
     }
 
-    private void lookAtFiles(RolloutRecord record, Led one) {
-        one.busy = true;
-        onWorker(() -> writer.stands(record))
-                .whenComplete((found, failure) -> onLane(one, failure, () -> one.files = found));
+    private void readPointerStates(RolloutRecord record, LeaderState state) {
+        state.busy = true;
+        onWorker(() -> writer.readPointerStates(record))
+                .whenComplete((found, failure) -> onLane(state, failure, () -> state.files = found));
     }
 
-    private CoordinatorInput around(RolloutId id, Rollout rollout, Led one) {
+    private CoordinatorInput buildInput(RolloutId id, Rollout rollout, LeaderState state) {
         RolloutRecord record = rollout.record();
         long now = host.monotonicMillis().getAsLong();
-        SortedSet<InstanceRef> concerned = one.concerned;
+        SortedSet<InstanceRef> affected = state.affected;
         // Call this first, because a new step resets the reconnect counts.
-        long elapsed = one.presence.elapsedMillis(now, record.step());
-        Map<InstanceRef, Long> restarting = one.presence.restartMillis(now, rollout);
+        long elapsed = state.presence.elapsedMillis(now, record.step());
+        Map<InstanceRef, Long> restarting = state.presence.restartMillis(now, rollout);
         return new CoordinatorInput(
-                record.phase() == Phase.PENDING && concerned != null ? concerned : one.newcomers,
-                one.presence.absentMillis(now),
+                record.phase() == Phase.PENDING && affected != null ? affected : state.newcomers,
+                state.presence.absentMillis(now),
                 elapsed,
                 host.clock().millis(),
-                one.files,
+                state.files,
                 rollouts.waits(record),
                 rollouts.verdict(id),
                 restarting,
-                one.presence.votedMillis(now, rollout),
+                state.presence.votedMillis(now, rollout),
                 rules);
     }
 
-    private void carryOut(Rollout rollout, Transition transition, Led one) {
-        one.busy = true;
-        onWorker(() -> writer.carryOutOrAbort(rollout, transition))
-                .whenComplete((done, failure) -> onLane(one, failure, () -> {
+    private void execute(Rollout rollout, Transition transition, LeaderState state) {
+        state.busy = true;
+        onWorker(() -> writer.executeOrAbort(rollout, transition))
+                .whenComplete((done, failure) -> onLane(state, failure, () -> {
                     // After a conflict, too, the next step waits until the watch has delivered the conflicting change.
-                    one.awaited = done.revision();
+                    state.awaited = done.revision();
                     if (!done.succeeded()) return;
                     if (transition instanceof Transition.Move move
                             && move.next().phase().isEnd()) host.ended().accept(move.next());
@@ -262,14 +262,14 @@ final class RolloutController {
                 () -> RequestMemory.forRolloutStep(host.memory()).run(work), host.workers());
     }
 
-    private void onLane(Led one, @Nullable Throwable failure, Runnable then) {
+    private void onLane(LeaderState state, @Nullable Throwable failure, Runnable then) {
         host.lane().execute(() -> {
-            one.busy = false;
+            state.busy = false;
             if (failure == null) then.run();
             else logFailure(failure);
             // A failed step is retried at the next tick. The watch reports a successful one.
             if (failure != null) return;
-            if (rollouts.revision() < one.awaited) host.catchUp().run();
+            if (rollouts.revision() < state.awaited) host.catchUp().run();
             else host.settle().run();
         });
     }
@@ -299,25 +299,25 @@ final class RolloutController {
 
     private void observed(String environment, FleetView<FleetCensus.Poll> poll) {
         long now = host.monotonicMillis().getAsLong();
-        led.forEach((id, one) -> {
+        states.forEach((id, state) -> {
             Rollout rollout = rollouts.find(id);
             if (rollout == null || !id.environment().equals(environment)) return;
-            one.presence.observe(now, rollout.targets().keySet(), one.update(poll));
-            if (rollout.needsNewcomers() && !one.seekingNewcomers) seekNewcomers(id, rollout.record(), one);
+            state.presence.observe(now, rollout.targets().keySet(), state.update(poll));
+            if (rollout.needsNewcomers() && !state.seekingNewcomers) seekNewcomers(id, rollout.record(), state);
         });
         host.settle().run();
     }
 
-    private void seekNewcomers(RolloutId id, RolloutRecord record, Led one) {
+    private void seekNewcomers(RolloutId id, RolloutRecord record, LeaderState state) {
         long revision = rollouts.revision();
-        one.seekingNewcomers = true;
+        state.seekingNewcomers = true;
         enrolment.pollVoters(record).whenComplete((view, failure) -> host.lane().execute(() -> {
-            one.seekingNewcomers = false;
+            state.seekingNewcomers = false;
             Rollout rollout = rollouts.find(id);
             // The next poll follows in a second.
-            if (failure != null || rollout == null || one.busy) return;
+            if (failure != null || rollout == null || state.busy) return;
             SortedSet<InstanceRef> newcomers = view.value().findNewcomers(rollout, revision);
-            if (hasRoomForTargets(newcomers.size())) one.newcomers = newcomers;
+            if (hasRoomForTargets(newcomers.size())) state.newcomers = newcomers;
             host.settle().run();
         }));
     }

@@ -53,7 +53,7 @@ public final class RolloutNode implements Voters {
     private static final long TICK_MILLIS = 100;
     private static final int OBSERVE_TICKS = 10;
     private static final int TOLERATED_RESPONSES = 16;
-    private static final long FOLLOW_RETRY_MILLIS = 500;
+    private static final long WATCH_RETRY_MILLIS = 500;
 
     private final Keyspace keyspace;
     private final KeyspaceClient reads;
@@ -61,14 +61,14 @@ public final class RolloutNode implements Voters {
     private final OrderedExecutor lane;
     private final ScheduledExecutorService timer;
     private final BooleanSupplier leading;
-    private final RolloutMetrics meters;
+    private final RolloutMetrics metrics;
     private final MemoryPool memory;
     private final Reservation held;
     private final ActiveRollouts rollouts = new ActiveRollouts();
     private final RolloutAgent agent;
     private final RolloutController controller;
 
-    private final AtomicLong names = new AtomicLong();
+    private final AtomicLong subscriptionIds = new AtomicLong();
     // The fields below are accessed only on the lane.
     private boolean settling;
     private boolean recordsChanged;
@@ -99,17 +99,17 @@ public final class RolloutNode implements Voters {
             Clock clock,
             MemoryBudget memory) {}
 
-    RolloutNode(Dependencies given, TransitionWriter writer, Enrolment enrolment, RolloutMetrics meters) {
+    RolloutNode(Dependencies given, TransitionWriter writer, Enrolment enrolment, RolloutMetrics metrics) {
         this.keyspace = given.keyspace();
         this.reads = new KeyspaceClient(keyspace);
         this.workers = given.workers();
         this.timer = given.timer();
         this.leading = given.leading();
-        this.meters = meters;
+        this.metrics = metrics;
         this.memory = given.memory().rollouts();
         this.held = memory.reservation();
         this.lane = new OrderedExecutor(given.workers(), this::failed);
-        this.agent = new RolloutAgent(rollouts, reads, given.clock(), lane, this::later, this::settleSoon, meters);
+        this.agent = new RolloutAgent(rollouts, reads, given.clock(), lane, this::later, this::settleSoon, metrics);
         RolloutController.Host host = new RolloutController.Host(
                 lane,
                 given.workers(),
@@ -117,14 +117,14 @@ public final class RolloutNode implements Voters {
                 () -> System.nanoTime() / 1_000_000,
                 this::moveSoon,
                 this::catchUp,
-                ended -> given.workers().execute(() -> writer.forgetOld(ended)),
+                ended -> given.workers().execute(() -> writer.applyRetention(ended)),
                 given.memory());
         this.controller = new RolloutController(rollouts, writer, enrolment, host);
     }
 
     /** Starts the watch and the periodic tick. */
     void start() {
-        lane.execute(this::follow);
+        lane.execute(this::loadAndWatch);
         timer.scheduleWithFixedDelay(() -> lane.execute(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -144,12 +144,12 @@ public final class RolloutNode implements Voters {
     }
 
     /** Until all nodes are upgraded, the instance counts as lost like any other that disconnects. */
-    private void noteDeparture(RolloutAgent.Seated seated) {
+    private void noteDeparture(RolloutAgent.LocalSubscription local) {
         if (rollouts.isEmpty()) return;
         var unused = keyspace.requireFeature(ClusterFeature.DEPARTURES)
                 .thenRunAsync(
                         () -> {
-                            agent.departed(seated);
+                            agent.departed(local);
                             settleSoon();
                         },
                         lane);
@@ -178,11 +178,11 @@ public final class RolloutNode implements Voters {
     }
 
     private Seat seat(InstanceSpec spec, SubscriptionService.Subscription subscription, boolean knowsRestarts) {
-        long id = names.incrementAndGet();
+        long id = subscriptionIds.incrementAndGet();
         InstanceRef instance = new InstanceRef(spec.application(), spec.id());
-        RolloutAgent.Seated seated = new RolloutAgent.Seated(spec.environment(), instance, subscription, knowsRestarts);
+        RolloutAgent.LocalSubscription local = new RolloutAgent.LocalSubscription(spec.environment(), instance, subscription, knowsRestarts);
         lane.execute(() -> {
-            agent.joined(id, seated);
+            agent.joined(id, local);
             if (!rollouts.isEmpty()) settleSoon();
         });
         return new Seat() {
@@ -207,14 +207,14 @@ public final class RolloutNode implements Voters {
             @Override
             public void startFailed(String cause) {
                 lane.execute(() -> {
-                    agent.startFailed(seated, cause);
+                    agent.startFailed(local, cause);
                     settleSoon();
                 });
             }
 
             @Override
             public void departed() {
-                lane.execute(() -> noteDeparture(seated));
+                lane.execute(() -> noteDeparture(local));
             }
 
             @Override
@@ -236,7 +236,7 @@ public final class RolloutNode implements Voters {
     private void tick() {
         if (watch == null || rollouts.isEmpty()) return;
         if (targetsChanged) countMemory();
-        if (!leads()) return;
+        if (!checkLeadership()) return;
         if (ticks++ % OBSERVE_TICKS == 0) {
             checkRules();
             controller.observe();
@@ -244,10 +244,10 @@ public final class RolloutNode implements Voters {
         moveSoon();
     }
 
-    private boolean leads() {
+    private boolean checkLeadership() {
         boolean now = leading.getAsBoolean();
-        // Absences and times measured in an earlier period of leadership no longer apply (R7).
-        if (now && !wasLeading) controller.forget();
+        // Absences and times measured in an earlier period of leadership no longer apply .
+        if (now && !wasLeading) controller.reset();
         wasLeading = now;
         return now;
     }
@@ -264,13 +264,13 @@ public final class RolloutNode implements Voters {
         lane.execute(() -> {
             settling = false;
             agent.settle();
-            meters.running(rollouts.all().size());
+            metrics.running(rollouts.all().size());
             if (recordsChanged) countMemory();
             if (recordsChanged && servesRestartable) checkUpgraded();
             recordsChanged = false;
             if (!toMove) return;
             toMove = false;
-            if (!rollouts.isEmpty() && leads()) controller.settle();
+            if (!rollouts.isEmpty() && checkLeadership()) controller.settle();
         });
     }
 
@@ -304,7 +304,7 @@ public final class RolloutNode implements Voters {
     private void failed(RuntimeException failure) {
         LOG.error("event=rollouts-failed", failure);
         unwatch();
-        later(this::follow, FOLLOW_RETRY_MILLIS);
+        later(this::loadAndWatch, WATCH_RETRY_MILLIS);
     }
 
     private void unwatch() {
@@ -315,12 +315,12 @@ public final class RolloutNode implements Voters {
     }
 
     /** Loads the unfinished rollouts, then watches for changes. */
-    private void follow() {
+    private void loadAndWatch() {
         CompletableFuture.completedFuture(reads)
                 .thenApplyAsync(UnfinishedRollouts::load, workers)
                 .whenComplete((found, failure) -> lane.execute(() -> {
                     if (failure == null) loaded(found);
-                    else later(this::follow, FOLLOW_RETRY_MILLIS);
+                    else later(this::loadAndWatch, WATCH_RETRY_MILLIS);
                 }));
     }
 
@@ -328,7 +328,7 @@ public final class RolloutNode implements Voters {
         unwatch();
         rollouts.clear();
         recordsChanged = true;
-        controller.forget();
+        controller.reset();
         agent.restart();
         for (KeyValue each : found.keyValues()) changed(new Event(each, null));
         rollouts.advance(found.revision());
@@ -360,7 +360,7 @@ public final class RolloutNode implements Voters {
         } else if (message instanceof WatchMessage.Cancelled cancelled) {
             LOG.info("event=rollouts-watched-anew code={}", cancelled.code());
             unwatch();
-            later(this::follow, FOLLOW_RETRY_MILLIS);
+            later(this::loadAndWatch, WATCH_RETRY_MILLIS);
         }
     }
 }

@@ -63,7 +63,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Starts rollouts, shows them, and does what people ask of them. Any node serves any call; blocks. */
+/** Starts, reads and controls rollouts, without checking permissions. Any node can serve any call. Blocks. */
 public final class RolloutOperations {
     // The pointer of each file lists the instances of a stage, and one transaction moves all pointers.
     private static final int FILES_TIMES_INSTANCES_MAX = 1_000_000;
@@ -74,11 +74,11 @@ public final class RolloutOperations {
     private final Audit audit;
     private final Clock clock;
     private final TransitionWriter writer;
-    private final Around around;
+    private final Dependencies dependencies;
     private final RolloutWatcher watcher;
 
     /** The other parts of the node that the operations use. */
-    record Around(
+    record Dependencies(
             Enrolment enrolment, Executor workers, GuardCheck guards, MemoryPool memory, RolloutIndexCache index) {}
 
     RolloutOperations(
@@ -87,14 +87,14 @@ public final class RolloutOperations {
             Audit audit,
             Clock clock,
             TransitionWriter writer,
-            Around around) {
+            Dependencies dependencies) {
         this.reads = reads;
         this.transactions = new Transactions(reads);
         this.pipeline = pipeline;
         this.audit = audit;
         this.clock = clock;
         this.writer = writer;
-        this.around = around;
+        this.dependencies = dependencies;
         this.watcher = new RolloutWatcher(reads);
     }
 
@@ -118,7 +118,7 @@ public final class RolloutOperations {
             reads.requireFeatureIf(request.strategy() instanceof Strategy.Checked, ClusterFeature.CHECKED_DELIVERY);
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
             RolloutRequest chosen =
-                    RestartDefaults.apply(reads, environment, given ? request : chosen(request, plan.findPolicy()));
+                    RestartDefaults.apply(reads, environment, given ? request : applyPolicy(request, plan.findPolicy()));
             checkGuards(environment, load, chosen.guards());
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
             RolloutRequest.Load audited = given ? auditOverride(environment, request, plan, load, who) : load;
@@ -189,14 +189,14 @@ public final class RolloutOperations {
         RolloutRecord record =
                 RolloutRecord.created(number, what, queued ? Phase.QUEUED : Phase.PENDING, metadata.timeMillis());
         // The node counts all rollouts as one large amount, so the reserve for small amounts would never run out.
-        around.memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
+        dependencies.memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
         requireStagesFit(record);
         Operation.Txn txn = txn(record, writes, load, request.guards(), counter);
         view.commit(txn.compares(), txn.then());
         return record;
     }
 
-    private static RolloutRequest chosen(RolloutRequest request, Optional<PolicyRollout> found) {
+    private static RolloutRequest applyPolicy(RolloutRequest request, Optional<PolicyRollout> found) {
         if (found.isPresent()) return request.by(found.get());
         if (request.choice() == RolloutRequest.Choice.POLICY_OR_GIVEN) return request;
         throw new AttuneException(
@@ -224,7 +224,7 @@ public final class RolloutOperations {
         Set<String> applications = new TreeSet<>();
         load.items().forEach(each -> applications.add(each.file().application()));
         ContentFeatures.requirePolicyFields(reads, text);
-        around.guards.check(environment, applications, text);
+        dependencies.guards.check(environment, applications, text);
     }
 
     /**
@@ -235,7 +235,7 @@ public final class RolloutOperations {
         RolloutWebhook.checkUrl(request.webhook());
         if (request.guards().isEmpty()) return "";
         try {
-            around.guards.check(environment, applications, request.guards());
+            dependencies.guards.check(environment, applications, request.guards());
             return "";
         } catch (AttuneException e) {
             if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
@@ -265,7 +265,7 @@ public final class RolloutOperations {
         int files = record.plan().files().size();
         int instancesMax = FILES_TIMES_INSTANCES_MAX / files;
         if (instancesMax >= Cohort.SIZE_MAX || !(record.plan().strategy() instanceof Strategy.Progressive)) return;
-        long instances = Futures.await(around.enrolment.countAffected(record));
+        long instances = Futures.await(dependencies.enrolment.countAffected(record));
         if (instances > instancesMax)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
@@ -282,11 +282,11 @@ public final class RolloutOperations {
             RolloutCounter counter) {
         String environment = record.environment();
         Set<Compare> compares = new LinkedHashSet<>(planned.conditions());
-        TxnAttachments besides = load.besides().apply(record.number());
-        compares.addAll(besides.compares());
+        TxnAttachments attachments = load.attachments().apply(record.number());
+        compares.addAll(attachments.compares());
         compares.add(counter.unchanged());
         List<Operation> writes = new ArrayList<>(planned.operations());
-        writes.addAll(besides.operations());
+        writes.addAll(attachments.operations());
         writes.addAll(counter.store(record));
         if (!record.plan().webhook().isEmpty()) writes.add(NotificationKeys.startCollecting());
         if (!guards.isEmpty())
@@ -300,7 +300,7 @@ public final class RolloutOperations {
         return new Operation.Txn(List.copyOf(compares), writes, List.of());
     }
 
-    /** One rollout. Fails with {@code NOT_FOUND}. */
+    /** Returns a rollout with its targets. Fails with {@code NOT_FOUND}. */
     public Rollout get(String environment, long number) {
         KeyspaceClient.Found record = stored(environment, number);
         Operation.Range targets =
@@ -309,7 +309,7 @@ public final class RolloutOperations {
         return Rollout.decode(record.keyValues().get(0), read.keyValues());
     }
 
-    /** What was seen of the stages of a rollout that is judged, by step. */
+    /** Returns the guard assessments of a rollout's stages, ordered by step. */
     List<StageAssessment> evidence(RolloutRecord record) {
         return reads.range(RolloutKeys.evidence(record.environment(), record.number()), ReadLevel.STALE).stream()
                 .map(each -> Json.readLeniently(Json.tree(each.value()), StageAssessment.class))
@@ -322,7 +322,7 @@ public final class RolloutOperations {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         Operation.Range key = Operation.Range.of(KeyRange.key(RolloutKeys.record(environment, number)));
         return reads.async().found(key, ReadLevel.LINEARIZABLE).thenCompose(found -> {
-            if (found.keyValues().isEmpty()) throw absent(environment, number);
+            if (found.keyValues().isEmpty()) throw notFound(environment, number);
             RolloutRecord record =
                     RolloutRecordCodec.decodeRecord(found.keyValues().get(0).value());
             if (record.phase().isEnd() || record.step() > after) return CompletableFuture.completedFuture(null);
@@ -334,30 +334,30 @@ public final class RolloutOperations {
                                     number,
                                     after,
                                     TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime())),
-                            around.workers);
+                            dependencies.workers);
         });
     }
 
-    /** The key of the record, and the revision it was read at. */
+    /** Reads a rollout's record. Fails with {@code NOT_FOUND}. */
     private KeyspaceClient.Found stored(String environment, long number) {
         Operation.Range record = Operation.Range.of(KeyRange.key(RolloutKeys.record(environment, Math.max(1, number))));
         KeyspaceClient.Found found = reads.found(record, ReadLevel.LINEARIZABLE);
-        if (found.keyValues().isEmpty()) throw absent(environment, number);
+        if (found.keyValues().isEmpty()) throw notFound(environment, number);
         return found;
     }
 
-    private static AttuneException absent(String environment, long number) {
+    private static AttuneException notFound(String environment, long number) {
         return new AttuneException(ErrorCode.NOT_FOUND, "There is no rollout " + number + " in " + environment + ".");
     }
 
-    /** The rollouts of an environment, newest first. */
+    /** Returns the rollouts of an environment, newest first. */
     public RolloutHistory list(String environment) {
-        return around.index.list(environment, ReadLevel.LINEARIZABLE);
+        return dependencies.index.list(environment, ReadLevel.LINEARIZABLE);
     }
 
-    /** Connected instances that are concerned and are not asked, because they understand no directives. */
+    /** Returns the affected instances that do not vote, because they do not understand directives. */
     public FleetView<Set<InstanceRef>> silent(RolloutRecord record) {
-        return Futures.await(around.enrolment.silent(record));
+        return Futures.await(dependencies.enrolment.silent(record));
     }
 
     /**
@@ -384,7 +384,7 @@ public final class RolloutOperations {
         return transactions.run(view -> {
             Rollout rollout = get(environment, number);
             Transition transition = Coordinator.command(rollout, command, clock.millis());
-            if (writer.carryOut(rollout, transition, command.author()).succeeded()
+            if (writer.execute(rollout, transition, command.author()).succeeded()
                     && transition instanceof Transition.Move move) return move.next();
             throw view.outdated();
         });

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Wires a node's rollout components. */
 public final class RolloutParts {
-    private final RolloutMetrics meters = new RolloutMetrics();
+    private final RolloutMetrics metrics = new RolloutMetrics();
     private final RolloutNode node;
     private final RolloutOperations service;
     private final RolloutService rollouts;
@@ -29,9 +29,9 @@ public final class RolloutParts {
         KeyspaceClient reads = new KeyspaceClient(given.keyspace());
         Enrolment enrolment = new Enrolment(instances);
         TransitionWriter writer = new TransitionWriter(
-                reads, audit, given.clock(), meters, record -> Futures.await(enrolment.silent(record))
+                reads, audit, given.clock(), metrics, record -> Futures.await(enrolment.silent(record))
                         .value());
-        node = new RolloutNode(given, writer, enrolment, meters);
+        node = new RolloutNode(given, writer, enrolment, metrics);
 
         service = new RolloutOperations(
                 reads,
@@ -39,7 +39,7 @@ public final class RolloutParts {
                 audit,
                 given.clock(),
                 writer,
-                new RolloutOperations.Around(
+                new RolloutOperations.Dependencies(
                         enrolment, given.workers(), guards, given.memory().rollouts(), pipeline.rolloutIndex()));
         rollouts = new RolloutService(service);
         restarts = new RestartService(reads, files, audit, given.clock());
@@ -66,7 +66,7 @@ public final class RolloutParts {
     }
 
     public RolloutMetrics meters() {
-        return meters;
+        return metrics;
     }
 
     /** Mounts the routes and starts watching the rollouts. */

@@ -84,17 +84,17 @@ public record RolloutRequest(
      *
      * @param items the edit of each file
      * @param change the id of the approved change that the edits belong to; empty for none
-     * @param besides given the rollout's number, returns further conditions and writes for the transaction that starts
+     * @param attachments given the rollout's number, returns further conditions and writes for the transaction that starts
      *     it
      */
-    public record Load(List<FileEdit> items, String change, LongFunction<TxnAttachments> besides) {
+    public record Load(List<FileEdit> items, String change, LongFunction<TxnAttachments> attachments) {
         public Load {
             items = List.copyOf(items);
         }
 
         /** Returns a copy with one more write, which depends on the number of the rollout. */
         Load with(LongFunction<Operation> write) {
-            return new Load(items, change, number -> besides.apply(number).with(write.apply(number)));
+            return new Load(items, change, number -> attachments.apply(number).with(write.apply(number)));
         }
     }
 }

@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Rollouts over HTTP. */
+/** The HTTP routes for rollouts. */
 public final class RolloutRoutes implements Routes {
     private static final String ALL = "/api/v1/envs/{env}/rollouts";
     private static final String ONE = ALL + "/{rollout}";

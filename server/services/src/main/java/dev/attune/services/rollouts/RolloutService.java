@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rollouts for callers, who must be allowed to do to every file of a rollout what they do to it: else it looks as if it
- * were not there. What they do bears their name. Thread-safe; blocks.
+ * Starts, reads and controls rollouts for callers. A caller needs the permission on every file of a rollout, and lists
+ * omit the rollouts that the caller may not read. Each action is recorded under the caller's name. Thread-safe; blocks.
  */
 public final class RolloutService {
     private final RolloutOperations rollouts;
@@ -34,9 +34,8 @@ public final class RolloutService {
     }
 
     /**
-     * Writes releases and brings them to the instances; completes once it has begun. Fails with {@code
-     * FAILED_PRECONDITION} when nothing would change, or when another rollout moves a file and {@code how} does not say
-     * otherwise.
+     * Writes releases and starts their rollout, without waiting for it. Fails with {@code FAILED_PRECONDITION} if
+     * nothing would change, or if another rollout has locked a file and {@code how} neither queues nor overrides.
      */
     public RolloutRecord start(Principal caller, String environment, RolloutRequest how, List<FileEdit> files) {
         caller.require(List.of(Verb.EDIT, Verb.RELEASE), environment, "", "");
@@ -54,7 +53,7 @@ public final class RolloutService {
      * @param strategy null for the default of the environment
      */
     Started rollBack(Principal caller, String environment, long number, @Nullable String strategy, String message) {
-        Rollout rollout = allowed(caller, Verb.ROLLBACK, environment, number);
+        Rollout rollout = requireAllowed(caller, Verb.ROLLBACK, environment, number);
         if (rollout.record().plan().onlyRestarts())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
         if (rollout.record().phase() != Phase.COMMITTED)
@@ -101,7 +100,7 @@ public final class RolloutService {
         return rollouts.start(environment, how, RolloutRequest.Source.of(files), caller.name());
     }
 
-    /** The rollouts of an environment that the caller may see, newest first. */
+    /** Returns the rollouts of an environment that the caller may see, newest first. */
     public RolloutHistory list(Principal caller, String environment) {
         caller.require(List.of(Verb.READ), environment, "", "");
         RolloutHistory all = rollouts.list(environment);
@@ -113,32 +112,32 @@ public final class RolloutService {
                 all.truncated());
     }
 
-    /** One rollout. Fails with {@code NOT_FOUND}. */
+    /** Returns a rollout with its targets. Fails with {@code NOT_FOUND}. */
     public Rollout get(Principal caller, String environment, long number) {
-        return allowed(caller, Verb.READ, environment, number);
+        return requireAllowed(caller, Verb.READ, environment, number);
     }
 
     /** Blocks only to check the permission. The result completes as in {@link RolloutOperations#awaitStep}. */
     public CompletableFuture<Void> awaitStep(
             Principal caller, String environment, long number, long after, long millis) {
-        allowed(caller, Verb.READ, environment, number);
+        requireAllowed(caller, Verb.READ, environment, number);
         return rollouts.awaitStep(environment, number, after, millis);
     }
 
-    /** What was seen of the stages of a rollout that is judged, by step. */
+    /** Returns the guard assessments of a rollout's stages, ordered by step. */
     public List<StageAssessment> evidence(Principal caller, RolloutRecord record) {
-        return rollouts.evidence(allowed(caller, Verb.READ, record));
+        return rollouts.evidence(requireAllowed(caller, Verb.READ, record));
     }
 
-    /** Connected instances that are concerned and are not asked, because they understand no directives. */
+    /** Returns the affected instances that do not vote, because they do not understand directives. */
     public FleetView<Set<InstanceRef>> silent(Principal caller, RolloutRecord record) {
-        return rollouts.silent(allowed(caller, Verb.READ, record));
+        return rollouts.silent(requireAllowed(caller, Verb.READ, record));
     }
 
-    /** Pauses, resumes, promotes or aborts one; completes with the rollout as it stands after. */
+    /** Pauses, resumes, promotes or aborts a rollout, and returns its new state. */
     public RolloutRecord command(
             Principal caller, String environment, long number, RolloutControl.Kind kind, String message) {
-        Rollout rollout = allowed(caller, Verb.RELEASE, environment, number);
+        Rollout rollout = requireAllowed(caller, Verb.RELEASE, environment, number);
         checkCommand(caller, rollout.record(), kind);
         return rollouts.command(environment, number, new RolloutControl(kind, caller.name(), message));
     }
@@ -148,14 +147,14 @@ public final class RolloutService {
         return kind == RolloutControl.Kind.PROMOTE ? rollouts.checkAdvance(record, caller.name()) : Optional.empty();
     }
 
-    private Rollout allowed(Principal caller, Verb verb, String environment, long number) {
+    private Rollout requireAllowed(Principal caller, Verb verb, String environment, long number) {
         caller.require(List.of(verb), environment, "", "");
         Rollout rollout = rollouts.get(environment, number);
-        allowed(caller, verb, rollout.record());
+        requireAllowed(caller, verb, rollout.record());
         return rollout;
     }
 
-    private static RolloutRecord allowed(Principal caller, Verb verb, RolloutRecord record) {
+    private static RolloutRecord requireAllowed(Principal caller, Verb verb, RolloutRecord record) {
         for (FileMove each : record.plan().files()) caller.require(each.file(), verb);
         return record;
     }

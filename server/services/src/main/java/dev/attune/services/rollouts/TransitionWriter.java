@@ -60,7 +60,7 @@ final class TransitionWriter {
     private final KeyspaceClient reads;
     private final Audit audit;
     private final Clock clock;
-    private final RolloutMetrics meters;
+    private final RolloutMetrics metrics;
     private final ChangeCompletion changes;
     private final Function<RolloutRecord, Set<InstanceRef>> silent;
     private final FilePlanner planner = new FilePlanner(Integer.MAX_VALUE);
@@ -72,14 +72,14 @@ final class TransitionWriter {
             KeyspaceClient reads,
             Audit audit,
             Clock clock,
-            RolloutMetrics meters,
+            RolloutMetrics metrics,
             Function<RolloutRecord, Set<InstanceRef>> silent) {
         this.silent = silent;
         this.reads = reads;
         this.changes = new ChangeCompletion(reads);
         this.audit = audit;
         this.clock = clock;
-        this.meters = meters;
+        this.metrics = metrics;
     }
 
     /**
@@ -89,7 +89,7 @@ final class TransitionWriter {
      * @param rollout the state that the transition was computed from; must not change until this returns
      * @param who the actor in the audit record
      */
-    KeyspaceClient.Done carryOut(Rollout rollout, Transition transition, String who) {
+    KeyspaceClient.Done execute(Rollout rollout, Transition transition, String who) {
         try {
             return write(rollout, transition, who);
         } catch (RuntimeException failure) {
@@ -99,9 +99,9 @@ final class TransitionWriter {
     }
 
     /** Runs an automatic transition. A stage that is too large to store aborts the rollout, because no retry would succeed. */
-    KeyspaceClient.Done carryOutOrAbort(Rollout rollout, Transition transition) {
+    KeyspaceClient.Done executeOrAbort(Rollout rollout, Transition transition) {
         try {
-            return carryOut(rollout, transition, "rollout");
+            return execute(rollout, transition, "rollout");
         } catch (RuntimeException failure) {
             if (!(failure instanceof AttuneException refusal)
                     || refusal.code() != ErrorCode.TOO_LARGE
@@ -111,7 +111,7 @@ final class TransitionWriter {
                     RolloutControl.Kind.ABORT,
                     "Attune",
                     "the next stage is too large to store: " + refusal.getMessage());
-            return carryOut(rollout, Coordinator.command(rollout, abort, clock.millis()), "rollout");
+            return execute(rollout, Coordinator.command(rollout, abort, clock.millis()), "rollout");
         }
     }
 
@@ -140,13 +140,13 @@ final class TransitionWriter {
         Optional<Transition.Part> ended = changes.ended(next);
         List<Transition.Part> all = new ArrayList<>(parts);
         ended.ifPresent(all::add);
-        String action = "rollout." + what(rollout.record(), next);
+        String action = "rollout." + describeMove(rollout.record(), next);
         String target = next.environment() + "/rollout " + next.number();
         List<Operation> records = new ArrayList<>();
         if (!isRoutine(next)) records.add(audit.record(who, action, target, next.reason()));
         // An ordinary write has recorded its file, but a change has not.
         if (next.phase().isEnd() && !(isRoutine(next) && next.plan().change().isEmpty()))
-            records.addAll(audit.recordFiles(next.plan().author(), next, what(rollout.record(), next)));
+            records.addAll(audit.recordFiles(next.plan().author(), next, describeMove(rollout.record(), next)));
         all.add(new Transition.Part(List.of(), records));
         Operation.Txn txn = new Transition.Move(next.toHistory(), move.pointers(), move.exact()).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);
@@ -170,21 +170,21 @@ final class TransitionWriter {
         return new KeyspaceClient.Done(succeeded, revision, List.of());
     }
 
-    private static String what(RolloutRecord before, RolloutRecord next) {
+    private static String describeMove(RolloutRecord before, RolloutRecord next) {
         if (next.phase() == before.phase() && next.paused() != before.paused())
             return next.paused() ? "pause" : "resume";
         return next.phase().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private void reportMove(RolloutRecord before, RolloutRecord next) {
-        meters.moved(next.phase());
+        metrics.moved(next.phase());
         if (!isRoutine(next)) RolloutLog.logMove(before, next);
     }
 
     private List<Transition.Part> parts(RolloutRecord next, List<PointerMove> moves) {
         if (moves.isEmpty()) return List.of();
-        Set<InstanceRef> unasked = SilentCanaries.areDrawn(next) ? silent.apply(next) : Set.of();
-        Set<InstanceRef> others = unasked;
+        Set<InstanceRef> nonVoters = SilentCanaries.areDrawn(next) ? silent.apply(next) : Set.of();
+        Set<InstanceRef> others = nonVoters;
         long cohortBytes = (long) Long.BYTES * (moves.get(0).cohort().size() + others.size());
         RequestMemory.announce(moves.size() * (POINTER_BYTES + cohortBytes) * MemoryBudget.READ_WEIGHT);
         List<String> hashes = moves.stream().map(this::readHash).toList();
@@ -230,7 +230,7 @@ final class TransitionWriter {
             @Nullable KeyValue pointerKey,
             String newHash) {
         Pointer pointer = pointerKey == null ? null : Pointer.decode(pointerKey);
-        if (pointer == null || !stands(move.from(), pointer))
+        if (pointer == null || !matches(move.from(), pointer))
             throw new AttuneException(
                     ErrorCode.CONFLICT, move.file() + " does not stand where rollout " + next.number() + " left it.");
         String sha256 = move.stable() == pointer.stable() ? pointer.sha256() : newHash;
@@ -250,7 +250,7 @@ final class TransitionWriter {
                 plan.transaction().compares(), plan.transaction().then());
     }
 
-    private static boolean stands(FilePointerState from, Pointer pointer) {
+    private static boolean matches(FilePointerState from, Pointer pointer) {
         RolloutLock hold = pointer.hold();
         return from.stable() == pointer.stable() && from.rollout() == (hold == null ? 0 : hold.rollout());
     }
@@ -266,25 +266,25 @@ final class TransitionWriter {
     }
 
     /** Returns the pointer states of a rollout's files, from this node's state. */
-    List<FilePointerState> stands(RolloutRecord record) {
+    List<FilePointerState> readPointerStates(RolloutRecord record) {
         List<Bytes> keys = new ArrayList<>();
         for (FileMove each : record.plan().files()) keys.add(FileKeys.pointer(each.file()));
         List<KeyValue> found = reads.keys(keys, ReadLevel.STALE);
-        List<FilePointerState> stands = new ArrayList<>();
+        List<FilePointerState> states = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             KeyValue each = found.get(i);
             Optional<Pointer> pointer = Optional.ofNullable(each).map(Pointer::decode);
             long rollout = pointer.map(Pointer::hold).map(RolloutLock::rollout).orElse(0L);
-            stands.add(new FilePointerState(
+            states.add(new FilePointerState(
                     record.plan().files().get(i).file(),
                     pointer.map(Pointer::stable).orElse(0L),
                     rollout));
         }
-        return stands;
+        return states;
     }
 
     /** Deletes the targets of older rollouts, and the oldest rollouts entirely. */
-    void forgetOld(RolloutRecord ended) {
+    void applyRetention(RolloutRecord ended) {
         RolloutRetention retention = new RolloutRetention();
         RolloutScanner.scan(
                 reads,

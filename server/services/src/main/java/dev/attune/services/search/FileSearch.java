@@ -64,13 +64,13 @@ public final class FileSearch {
             Optional<String> owner) {}
 
     public SearchResponse run(Principal caller, Criteria criteria) {
-        Running search = new Running(caller, criteria);
+        Search search = new Search(caller, criteria);
         boolean all = new FileWalker(files, caller).run(criteria.environment, criteria.application, search::visit);
         return new SearchResponse(search.hits, !all);
     }
 
     /** The state of one search. Not thread-safe. */
-    private final class Running {
+    private final class Search {
         private final Principal caller;
         private final Criteria criteria;
         private final String wanted;
@@ -81,7 +81,7 @@ public final class FileSearch {
         private long valueChars;
         private long comparedChars;
 
-        Running(Principal caller, Criteria criteria) {
+        Search(Principal caller, Criteria criteria) {
             this.caller = caller;
             this.criteria = criteria;
             this.wanted = criteria.text.toLowerCase(Locale.ROOT);
@@ -91,16 +91,16 @@ public final class FileSearch {
         boolean visit(FileListing.Entry entry) {
             if (isFull() || ++seen > FILES_MAX) return false;
             Coordinate file = entry.file();
-            FileSettings settings = said(file);
+            FileSettings settings = findSettings(file);
             boolean fits = criteria.tag.map(settings.tags()::contains).orElse(true)
                     && criteria.owner.map(settings.owner()::equals).orElse(true);
             if (!fits) return true;
             FileView view = files.read(caller, file, entry.pointer().stable(), ReadLevel.STALE);
-            look(file, view.format(), view.release().text(), settings);
+            searchFile(file, view.format(), view.release().text(), settings);
             return !isFull();
         }
 
-        private FileSettings said(Coordinate file) {
+        private FileSettings findSettings(Coordinate file) {
             String place = file.environment() + "/" + file.application();
             Map<String, FileSettings> here = known.get(place);
             if (here != null) return here.getOrDefault(file.file(), FileSettings.NONE);
@@ -112,7 +112,7 @@ public final class FileSearch {
             return found.getOrDefault(file.file(), FileSettings.NONE);
         }
 
-        private void look(Coordinate file, Format format, Bytes content, FileSettings settings) {
+        private void searchFile(Coordinate file, Format format, Bytes content, FileSettings settings) {
             if (contains(file.file())) hit(file, settings, null, null, null);
             if (wanted.isEmpty() || format == Format.BINARY) return;
             String text = TextFile.shown(content);

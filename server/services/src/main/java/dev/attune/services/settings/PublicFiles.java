@@ -17,10 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * fleet that reads at one revision. Checks no permissions. Thread-safe.
  */
 final class PublicFiles {
-    private static final int KEPT_MAX = 1_024;
+    private static final int CACHED_MAX = 1_024;
 
     private final KeyspaceClient reads;
-    private final Map<Name, Found> kept = new ConcurrentHashMap<>();
+    private final Map<Name, Found> cache = new ConcurrentHashMap<>();
 
     private record Name(String environment, String file) {}
 
@@ -32,12 +32,12 @@ final class PublicFiles {
 
     PublicFileLookup named(String environment, String file, ReadLevel level) {
         Name name = new Name(environment, file);
-        Found known = kept.get(name);
+        Found known = cache.get(name);
         if (known != null && level.equals(ReadLevel.atLeast(known.revision()))) return known.lookup();
         KeyspaceClient.Found all = reads.found(Operation.Range.of(FileSettings.all(environment)), level);
         PublicFileLookup found = lookUp(all.keyValues(), file);
-        if (kept.size() >= KEPT_MAX) kept.clear();
-        kept.put(name, new Found(all.revision(), found));
+        if (cache.size() >= CACHED_MAX) cache.clear();
+        cache.put(name, new Found(all.revision(), found));
         return found;
     }
 

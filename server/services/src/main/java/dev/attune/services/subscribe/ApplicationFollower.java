@@ -52,9 +52,9 @@ final class ApplicationFollower {
     // The pause between two rounds of updates, per subscriber. It limits the share of time that a burst of releases
     // costs the node and the fleet. Changes during the pause are merged into one update. With few subscribers there is
     // no pause.
-    private static final long REST_NANOS_EACH = 50_000;
-    private static final long REST_NANOS_MIN = 2_000_000;
-    private static final long REST_NANOS_MAX = 250_000_000;
+    private static final long PAUSE_NANOS_PER_SUBSCRIBER = 50_000;
+    private static final long PAUSE_NANOS_MIN = 2_000_000;
+    private static final long PAUSE_NANOS_MAX = 250_000_000;
 
     private final String environment;
     private final String application;
@@ -77,7 +77,7 @@ final class ApplicationFollower {
 
     private final Map<ViewKey, View> views = new LinkedHashMap<>();
     private final IdleViews idleViews = new IdleViews();
-    private final Set<Subscriber> everyone = new LinkedHashSet<>();
+    private final Set<Subscriber> subscribers = new LinkedHashSet<>();
     /** New subscribers that are not yet part of a load or barrier. */
     private Set<Subscriber> arrived = new LinkedHashSet<>();
     /** Subscribers that wait for the state to reach their target revision. */
@@ -89,8 +89,8 @@ final class ApplicationFollower {
     private final Set<String> pendingFiles = new LinkedHashSet<>();
 
     private long notifiedRevision;
-    private long lastRound = System.nanoTime() - REST_NANOS_MAX;
-    private boolean resting;
+    private long lastRound = System.nanoTime() - PAUSE_NANOS_MAX;
+    private boolean pausing;
 
     private boolean loading;
     private boolean barrierRunning;
@@ -98,7 +98,7 @@ final class ApplicationFollower {
     private int failures;
     private boolean stopped;
     // The highest revision for which the watch's progress was requested.
-    private long markAsked;
+    private long progressRequested;
     // The inbox of the present watch; messages of earlier ones are ignored.
     private @Nullable WatchInbox inbox;
     private Keyspace.@Nullable Watch watch;
@@ -139,7 +139,7 @@ final class ApplicationFollower {
     void join(Subscriber subscriber) {
         lane.execute(() -> {
             if (subscriber.isClosed()) return;
-            everyone.add(subscriber);
+            subscribers.add(subscriber);
             arrived.add(subscriber);
             subscriber.batch = arrived;
             admitArrived();
@@ -179,8 +179,8 @@ final class ApplicationFollower {
             direct(subscriber);
             Keyspace.Watch source = watch;
             // Unless a file changes, only a progress message shows that this node has reached the revision.
-            if (source != null && directive.revision() > Math.max(state.revision(), markAsked)) {
-                markAsked = directive.revision();
+            if (source != null && directive.revision() > Math.max(state.revision(), progressRequested)) {
+                progressRequested = directive.revision();
                 source.requestProgress();
             }
         });
@@ -190,7 +190,7 @@ final class ApplicationFollower {
     private void direct(Subscriber subscriber) {
         View view = views.get(subscriber.key);
         if (view == null || !subscriber.started || subscriber.owed.isEmpty()) return;
-        tellAll();
+        notifyViews();
         if (subscriber.behind) return;
         subscriber.serve(() -> subscriber
                 .owed
@@ -204,7 +204,7 @@ final class ApplicationFollower {
         Directive directive = due.directive();
         ProposedWrite proposal = due.proposal();
         if (proposal == null)
-            return subscriber.tell(new SubscriptionMessage.Directed(
+            return subscriber.send(new SubscriptionMessage.Directed(
                     directive,
                     directive.kind().carriesUpdate()
                             ? view.afterSwitch(state, subscriber, directive.rollout())
@@ -218,7 +218,7 @@ final class ApplicationFollower {
         }
         Optional<SharedUpdate> update = view.afterProposal(files, subscriber);
         if (update.isEmpty()) due.unaffected().run();
-        return update.isEmpty() || subscriber.tell(new SubscriptionMessage.Directed(directive, update.get()));
+        return update.isEmpty() || subscriber.send(new SubscriptionMessage.Directed(directive, update.get()));
     }
 
     void withdraw(Subscriber subscriber, long number) {
@@ -235,7 +235,7 @@ final class ApplicationFollower {
     void leave(Subscriber subscriber) {
         lane.execute(() -> {
             memory.responses().cancelWait(subscriber.wake);
-            everyone.remove(subscriber);
+            subscribers.remove(subscriber);
             if (subscriber.batch != null) subscriber.batch.remove(subscriber);
             waiting.remove(subscriber);
             owed.remove(subscriber);
@@ -272,7 +272,7 @@ final class ApplicationFollower {
     private void load() {
         loading = true;
         Set<Subscriber> batch = takeArrived();
-        int asked = failures;
+        int failuresAtStart = failures;
         if (owed.isEmpty()) proposedImports.clear();
         Set<String> wanted = state.applications();
         wanted.addAll(proposedImports);
@@ -282,7 +282,7 @@ final class ApplicationFollower {
                     return loaded;
                 })
                 .whenComplete((loaded, failure) -> lane.execute(() -> {
-                    if (stopped || asked != failures) return;
+                    if (stopped || failuresAtStart != failures) return;
                     loading = false;
                     if (failure == null) loaded(loaded, batch);
                     else endAll(failure);
@@ -300,7 +300,7 @@ final class ApplicationFollower {
         state.putAll(entries, memory.subscriptions(), catalog);
         state.dropOthers(present, loaded.revision());
         applications = loaded.applications();
-        moved(loaded.revision());
+        advanceTo(loaded.revision());
         WatchInbox box = new WatchInbox(lane, memory.writes(), this::handle);
         inbox = box;
         // One watch for everything keeps the order of revisions, so nobody sees a file without what it imports.
@@ -311,7 +311,7 @@ final class ApplicationFollower {
         watch = started;
         box.fedBy(started);
         pendingFiles.clear();
-        for (View view : views.values()) view.tell(state, state.names(), before);
+        for (View view : views.values()) view.sendChanges(state, state.names(), before);
         directOwed();
         admit(batch, loaded.revision(), loaded.linearizable());
         admitArrived();
@@ -321,10 +321,10 @@ final class ApplicationFollower {
     private void barrier() {
         barrierRunning = true;
         Set<Subscriber> batch = takeArrived();
-        int asked = failures;
+        int failuresAtStart = failures;
         reader.newestRevision()
                 .whenComplete((newest, failure) -> lane.execute(() -> {
-                    if (stopped || asked != failures) return;
+                    if (stopped || failuresAtStart != failures) return;
                     barrierRunning = false;
                     if (failure == null) admit(batch, newest, true);
                     else admit(batch, state.revision(), false);
@@ -362,7 +362,7 @@ final class ApplicationFollower {
     private void start(Subscriber subscriber) {
         if (subscriber.isClosed()) return;
         // The subscriber starts with the newest state, so it must not get the updates that are pending for the others.
-        tellAll();
+        notifyViews();
         View idle = idleViews.take(subscriber.key);
         if (idle != null) views.put(idle.key, idle);
         View view = views.computeIfAbsent(
@@ -380,12 +380,12 @@ final class ApplicationFollower {
         subscriber.started = true;
         subscriber.serve(() -> {
             if (subscriber.resumeAfter > 0) {
-                view.since(state, subscriber, subscriber.resumeAfter).ifPresent(subscriber::tell);
+                view.since(state, subscriber, subscriber.resumeAfter).ifPresent(subscriber::send);
                 return;
             }
             SharedUpdate complete = view.complete(state, subscriber);
             recent.add(state, subscriber, complete);
-            subscriber.tell(complete);
+            subscriber.send(complete);
         });
         direct(subscriber);
     }
@@ -395,7 +395,7 @@ final class ApplicationFollower {
         if (message instanceof WatchEvents events) {
             apply(events);
         } else if (message instanceof WatchMessage.Progress progress) {
-            moved(progress.revision());
+            advanceTo(progress.revision());
         } else if (message instanceof WatchMessage.Cancelled cancelled) {
             unwatch();
             if (cancelled.code() == ErrorCode.COMPACTED) load();
@@ -442,29 +442,29 @@ final class ApplicationFollower {
             reload();
             return;
         }
-        moved(events.revision());
+        advanceTo(events.revision());
         if (changed.isEmpty()) return;
         if (pendingFiles.isEmpty()) notifiedRevision = before;
         pendingFiles.addAll(changed);
-        if (resting) return;
-        long rest = Math.min(REST_NANOS_MAX, everyone.size() * REST_NANOS_EACH);
-        long left = rest < REST_NANOS_MIN ? 0 : lastRound + rest - System.nanoTime();
-        if (left <= 0) tellAll();
+        if (pausing) return;
+        long pause = Math.min(PAUSE_NANOS_MAX, subscribers.size() * PAUSE_NANOS_PER_SUBSCRIBER);
+        long left = pause < PAUSE_NANOS_MIN ? 0 : lastRound + pause - System.nanoTime();
+        if (left <= 0) notifyViews();
         else {
-            resting = true;
+            pausing = true;
             CompletableFuture.delayedExecutor(left, TimeUnit.NANOSECONDS, lane).execute(() -> {
-                resting = false;
-                if (!stopped) tellAll();
+                pausing = false;
+                if (!stopped) notifyViews();
             });
         }
     }
 
     /** Notifies each view of the changes since the last round. */
-    private void tellAll() {
+    private void notifyViews() {
         if (pendingFiles.isEmpty()) return;
         Set<String> changed = Set.copyOf(pendingFiles);
         pendingFiles.clear();
-        for (View view : views.values()) view.tell(state, changed, notifiedRevision);
+        for (View view : views.values()) view.sendChanges(state, changed, notifiedRevision);
         lastRound = System.nanoTime();
     }
 
@@ -494,12 +494,12 @@ final class ApplicationFollower {
         return Optional.of(new ApplicationState.Entry(file, pointer.revision(), pointer, releases));
     }
 
-    private void moved(long revision) {
+    private void advanceTo(long revision) {
         if (revision <= state.revision()) return;
         state.advance(revision);
         idleViews.clear();
         views.values().removeIf(view -> view.members.isEmpty());
-        views.values().forEach(View::stateMoved);
+        views.values().forEach(View::clearCache);
     }
 
     private void unwatch() {
@@ -531,7 +531,7 @@ final class ApplicationFollower {
         waiting.clear();
         arrived.clear();
         pendingFiles.clear();
-        List<Subscriber> all = List.copyOf(everyone);
+        List<Subscriber> all = List.copyOf(subscribers);
         all.forEach(each -> each.end(code, message));
     }
 }

@@ -93,7 +93,7 @@ final class Contents {
                 layers.add(withAcceptedName(loaded.written()));
                 revision = Math.max(revision, loaded.content().revision());
             }
-        Map<String, String> keys = effective == null ? content.keys() : LegacyKeyAliases.beside(effective.keys());
+        Map<String, String> keys = effective == null ? content.keys() : LegacyKeyAliases.addTo(effective.keys());
         return Optional.of(new FileContent(
                 content.file(),
                 content.cluster(),

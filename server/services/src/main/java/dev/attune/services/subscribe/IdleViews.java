@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * collector may drop them. Not thread-safe.
  */
 final class IdleViews {
-    private static final int VIEWS_KEPT = 16;
-    private static final int NAMES_KEPT = 32;
+    private static final int VIEWS_MAX = 16;
+    private static final int NAMES_MAX = 32;
 
     private SoftReference<Map<ViewKey, View>> views = new SoftReference<>(new HashMap<>());
 
     void add(View view) {
         Map<ViewKey, View> kept = Objects.requireNonNullElseGet(views.get(), HashMap::new);
-        if (kept.size() < VIEWS_KEPT && view.key.files().size() <= NAMES_KEPT) kept.put(view.key, view);
+        if (kept.size() < VIEWS_MAX && view.key.files().size() <= NAMES_MAX) kept.put(view.key, view);
         views = new SoftReference<>(kept);
     }
 

@@ -72,13 +72,13 @@ public final class ImpactAnalyzer {
         if (used.isEmpty()) return List.of();
         ApplicationState state = state(application, read, cache);
         // Instances with equal lookup parameters get the same files, so each combination is evaluated once.
-        Map<Looks, Boolean> known = new HashMap<>();
+        Map<LookupKey, Boolean> known = new HashMap<>();
         List<InstanceRecord> touched = new ArrayList<>();
         long knownBytes = 0;
         for (InstanceRecord each : instances) {
-            Looks looks = Looks.of(state, each);
-            if (!known.containsKey(looks)) knownBytes += looks.selection().estimateBytes();
-            if (known.computeIfAbsent(looks, same -> used.stream().anyMatch(file -> touches(state, file, looks))))
+            LookupKey lookup = LookupKey.of(state, each);
+            if (!known.containsKey(lookup)) knownBytes += lookup.selection().estimateBytes();
+            if (known.computeIfAbsent(lookup, same -> used.stream().anyMatch(file -> touches(state, file, lookup))))
                 touched.add(each);
             if (knownBytes > CACHE_BYTES) {
                 known.clear();
@@ -99,31 +99,31 @@ public final class ImpactAnalyzer {
     }
 
     /** The parameters that determine an instance's files: its overlays, file names and canary releases. */
-    private record Looks(String cluster, String dataCenter, List<String> files, CanarySelection selection) {
-        static Looks of(ApplicationState state, InstanceRecord instance) {
+    private record LookupKey(String cluster, String dataCenter, List<String> files, CanarySelection selection) {
+        static LookupKey of(ApplicationState state, InstanceRecord instance) {
             InstanceRecord.Spec spec = instance.spec();
-            return new Looks(spec.cluster(), spec.dataCentre(), instance.files(), state.selection(spec.toSpec()));
+            return new LookupKey(spec.cluster(), spec.dataCentre(), instance.files(), state.selection(spec.toSpec()));
         }
     }
 
-    private static boolean touches(ApplicationState state, Coordinate file, Looks looks) {
-        ViewKey view = new ViewKey(Lookup.order(looks.cluster, looks.dataCenter), new TreeSet<>(looks.files));
-        Contents contents = state.contents(view, looks.selection);
+    private static boolean touches(ApplicationState state, Coordinate file, LookupKey lookup) {
+        ViewKey view = new ViewKey(Lookup.order(lookup.cluster, lookup.dataCenter), new TreeSet<>(lookup.files));
+        Contents contents = state.contents(view, lookup.selection);
         List<String> clusters = view.clusters();
-        int place = clusters.indexOf(file.cluster());
-        if (place < 0) return false;
+        int position = clusters.indexOf(file.cluster());
+        if (position < 0) return false;
         FileName name = new FileName(file.application(), file.file());
         if (file.application().equals(state.application()) && view.sees(file.file())) {
             // An overlay with higher precedence hides the change.
             int winner = contents.cluster(file.file()).map(clusters::indexOf).orElse(Integer.MAX_VALUE);
-            if (place <= winner) return true;
+            if (position <= winner) return true;
         }
         for (String each : state.names()) {
             EffectiveKeys effective = view.sees(each) ? contents.effective(each).orElse(null) : null;
             if (effective == null) continue;
             for (Layer layer : effective.layers())
                 if (layer.name().equals(name)
-                        && place <= clusters.indexOf(layer.file().cluster())) return true;
+                        && position <= clusters.indexOf(layer.file().cluster())) return true;
         }
         return false;
     }

@@ -19,23 +19,23 @@ final class LegacyKeyAliases {
     private LegacyKeyAliases() {}
 
     /** Returns the keys plus their legacy aliases. */
-    static @Nullable Map<String, String> beside(@Nullable Map<String, String> keys) {
+    static @Nullable Map<String, String> addTo(@Nullable Map<String, String> keys) {
         if (keys == null) return null;
         NavigableSet<String> firstElements = new TreeSet<>();
         for (String key : keys.keySet()) if (key.contains("[0]")) firstElements.add(key);
-        Map<String, String> earlier = new LinkedHashMap<>();
+        Map<String, String> aliases = new LinkedHashMap<>();
         keys.forEach((key, value) -> {
             if (key.indexOf('[') < 0) return;
-            String name = earlier(key, firstElements);
-            if (!keys.containsKey(name)) earlier.put(name, value);
+            String name = toLegacyName(key, firstElements);
+            if (!keys.containsKey(name)) aliases.put(name, value);
         });
-        if (earlier.isEmpty()) return keys;
+        if (aliases.isEmpty()) return keys;
         Map<String, String> both = new LinkedHashMap<>(keys);
-        both.putAll(earlier);
+        both.putAll(aliases);
         return both;
     }
 
-    private static String earlier(String key, NavigableSet<String> firstElements) {
+    private static String toLegacyName(String key, NavigableSet<String> firstElements) {
         StringBuilder parent = new StringBuilder();
         StringBuilder name = new StringBuilder();
         List<String> names = KeyPath.names(key);

@@ -88,12 +88,12 @@ public final class SseRoutes implements Routes {
         return Reply.events(stream -> {
                     Predicate<SubscriptionMessage> sender =
                             merged ? new MergedEventSender(stream)::send : message -> send(stream, message);
-                    follow(stream, sender, noted(request, spec, files), wanted);
+                    follow(stream, sender, register(request, spec, files), wanted);
                 })
                 .now();
     }
 
-    private Follower noted(Request request, InstanceSpec spec, Set<String> files) {
+    private Follower register(Request request, InstanceSpec spec, Set<String> files) {
         return spec.id().equals(ANONYMOUS) ? Follower.NOBODY : followers.follows(request.principal(), spec, files);
     }
 

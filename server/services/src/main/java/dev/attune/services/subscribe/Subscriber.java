@@ -75,12 +75,12 @@ final class Subscriber implements SubscriptionService.Subscription {
     }
 
     /** Offers the next update. If the sink refuses it, the subscriber gets the complete state later. */
-    void tell(SharedUpdate update) {
+    void send(SharedUpdate update) {
         if (!behind) catchUp(update);
     }
 
     /** Offers a directive. Returns true if the sink accepted it or the subscription is closed. */
-    boolean tell(SubscriptionMessage.Directed directed) {
+    boolean send(SubscriptionMessage.Directed directed) {
         return closed || offer(directed);
     }
 

@@ -19,11 +19,11 @@ import java.util.function.Function;
  */
 public interface SubscriptionService {
     /**
-     * A subscription to the files of an instance's application, which starts when it is given its sink. The sink first gets
-     * the complete state at one revision, or, when resuming, one update with what changed since (nothing, when nothing did),
-     * then an update for each revision that changes a file of this instance. Revisions never go backwards (S1): when this
-     * node is behind {@code resumeAfterRevision}, nothing is sent until it has caught up. Fails with {@code OVERLOADED} if the
-     * node has no memory for another subscription.
+     * Returns a subscription to the files of an instance's application, which starts when it is given its sink. The
+     * sink first gets the complete state at one revision, or, when resuming, one update with what changed since
+     * (nothing, when nothing did), then an update for each revision that changes a file of this instance. Revisions
+     * never go backwards : when this node is behind {@code resumeAfterRevision}, nothing is sent until it has caught
+     * up. Fails with {@code OVERLOADED} if the node has no memory for another subscription.
      */
     Function<SubscriptionSink, Subscription> subscribe(Principal caller, Criteria criteria);
 
@@ -87,7 +87,7 @@ public interface SubscriptionService {
     interface Subscription extends AutoCloseable {
         /**
          * Reports that the sink accepts messages again after a refusal. The missed updates are then sent as one
-         * complete state, as S2 allows.
+         * complete state.
          */
         void resume();
 

@@ -26,13 +26,13 @@ final class View {
     private static final int RESUMES_PER_MEMBER = 8;
 
     final ViewKey key;
-    private final Function<ConfigUpdate, SharedUpdate> shown;
+    private final Function<ConfigUpdate, SharedUpdate> reveal;
     final Set<Subscriber> members = new LinkedHashSet<>();
     private final FileCache cache;
     // By Resume, Switch or Proposed, and the complete updates by CanarySelection. Only the slot retains a key, so
     // eviction frees
     // both.
-    private final Map<Object, FileCache.Slot<Cached>> made = new WeakHashMap<>();
+    private final Map<Object, FileCache.Slot<Cached>> updates = new WeakHashMap<>();
 
     private record Cached(Object key, Optional<SharedUpdate> update) {}
 
@@ -45,37 +45,37 @@ final class View {
     /** A proposal for the members with these canary releases. */
     private record Proposed(ProposedWrite proposal, CanarySelection selection) {}
 
-    View(ViewKey key, FileCache cache, Function<ConfigUpdate, SharedUpdate> shown) {
+    View(ViewKey key, FileCache cache, Function<ConfigUpdate, SharedUpdate> reveal) {
         this.key = key;
         this.cache = cache;
-        this.shown = shown;
+        this.reveal = reveal;
     }
 
     private SharedUpdate shared(ConfigUpdate update) {
-        return shown.apply(update);
+        return reveal.apply(update);
     }
 
     /** Clears the updates that were built from an older state. */
-    void stateMoved() {
-        made.values().forEach(FileCache.Slot::clear);
-        made.clear();
+    void clearCache() {
+        updates.values().forEach(FileCache.Slot::clear);
+        updates.clear();
     }
 
     private Optional<SharedUpdate> cached(Object which, long keyBytes, Supplier<Optional<ConfigUpdate>> build) {
         Cached known = find(which);
         if (known != null) return known.update;
         Optional<SharedUpdate> update = build.get().map(this::shared);
-        FileCache.Slot<Cached> evicted = made.remove(which);
+        FileCache.Slot<Cached> evicted = updates.remove(which);
         FileCache.Slot<Cached> slot = evicted == null ? cache.slot() : evicted;
         slot.set(
                 new Cached(which, update),
                 keyBytes + update.map(SharedUpdate::bytes).orElse(0L));
-        made.put(which, slot);
+        updates.put(which, slot);
         return update;
     }
 
     private @Nullable Cached find(Object which) {
-        FileCache.Slot<Cached> slot = made.get(which);
+        FileCache.Slot<Cached> slot = updates.get(which);
         return slot == null ? null : slot.get();
     }
 
@@ -110,22 +110,22 @@ final class View {
 
     Optional<SharedUpdate> since(ApplicationState state, Subscriber member, long earlier) {
         // Subscriptions are counted in the memory budget, so the number of entries follows theirs.
-        if (made.size() > Math.min(RESUMES_MAX, RESUMES_PER_MEMBER * (members.size() + 1))) stateMoved();
+        if (updates.size() > Math.min(RESUMES_MAX, RESUMES_PER_MEMBER * (members.size() + 1))) clearCache();
         Resume from = new Resume(state.selection(member.instance), earlier);
         return cached(from, from.selection.estimateBytes(), () -> state.since(key, from.selection, from.earlier));
     }
 
     /** Sends each member its changes to these files after revision {@code earlier}. */
-    void tell(ApplicationState state, Collection<String> names, long earlier) {
+    void sendChanges(ApplicationState state, Collection<String> names, long earlier) {
         // Members with equal selections share an update, which is dropped before the next one is built.
         Map<Integer, List<Subscriber>> groups = new LinkedHashMap<>();
         for (Subscriber member : members)
             groups.computeIfAbsent(state.selection(member.instance).hashCode(), hash -> new ArrayList<>())
                     .add(member);
-        groups.values().forEach(group -> tell(group, state, names, earlier));
+        groups.values().forEach(group -> sendChanges(group, state, names, earlier));
     }
 
-    private void tell(List<Subscriber> group, ApplicationState state, Collection<String> names, long earlier) {
+    private void sendChanges(List<Subscriber> group, ApplicationState state, Collection<String> names, long earlier) {
         Map<CanarySelection, Supplier<Optional<SharedUpdate>>> changes = new HashMap<>();
         for (Subscriber member : group) {
             // It gets the complete state when its sink accepts messages again.
@@ -134,7 +134,7 @@ final class View {
                             state.selection(member.instance),
                             each -> buildOnce(() -> state.changes(key, each, names, earlier)))
                     .get()
-                    .ifPresent(member::tell));
+                    .ifPresent(member::send));
         }
     }
 

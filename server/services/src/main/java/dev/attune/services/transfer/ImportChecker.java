@@ -60,20 +60,20 @@ public final class ImportChecker {
     }
 
     /** A checked file. The problem is null if the file may be released. */
-    private record Seen(Coordinate file, Bytes given, Bytes text, @Nullable String problem, List<String> unset) {}
+    private record CheckedFile(Coordinate file, Bytes given, Bytes text, @Nullable String problem, List<String> unset) {}
 
     public ImportCheckResponse of(Principal caller, String environment, ImportCheckRequest body) {
         String from = body.from() == null ? environment : FileRequests.name("from", body.from());
         List<ImportCheckRequest.Entry> given = body.files() == null ? List.of() : body.files();
         if (given.size() > FILES_MAX)
             throw FileRequests.invalid("files: " + given.size() + " (expected: <= " + FILES_MAX + ")");
-        List<Seen> seen = new ArrayList<>();
+        List<CheckedFile> checkedFiles = new ArrayList<>();
         for (ImportCheckRequest.Entry each : given) {
             Coordinate file = FileRequests.checked(() -> coordinate(environment, each));
             caller.require(file, Verb.EDIT);
-            seen.add(look(caller, file, from, each, Boolean.TRUE.equals(body.omitSecrets())));
+            checkedFiles.add(checkFile(caller, file, from, each, Boolean.TRUE.equals(body.omitSecrets())));
         }
-        return described(caller, environment, seen);
+        return toResponse(caller, environment, checkedFiles);
     }
 
     private static Coordinate coordinate(String environment, ImportCheckRequest.Entry body) {
@@ -92,14 +92,14 @@ public final class ImportChecker {
         }
     }
 
-    private Seen look(
+    private CheckedFile checkFile(
             Principal caller, Coordinate file, String from, ImportCheckRequest.Entry entry, boolean omitSecrets) {
         Bytes given = text(entry);
         try {
             planner.requireSize(given);
             secrets.encrypt(file, given);
             if (from.equals(file.environment()))
-                return new Seen(
+                return new CheckedFile(
                         file,
                         given,
                         secrets.reencryptFrom(from, file, given, caller.rights(), copy -> {}),
@@ -114,11 +114,11 @@ public final class ImportChecker {
                     secrets, file, format, kept, current.orElse(Bytes.EMPTY), secret -> !omitSecrets);
             Bytes text = secrets.reencryptFrom(from, file, transfer.content(), caller.rights(), copy -> {});
             secretReads.recordCopy(caller, from, file, transfer.copied());
-            return new Seen(
+            return new CheckedFile(
                     file, given, text, null, List.copyOf(transfer.unset().keySet()));
         } catch (AttuneException e) {
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
-            return new Seen(file, given, given, e.getMessage(), List.of());
+            return new CheckedFile(file, given, given, e.getMessage(), List.of());
         }
     }
 
@@ -142,29 +142,29 @@ public final class ImportChecker {
                 .bytes();
     }
 
-    private ImportCheckResponse described(Principal caller, String environment, List<Seen> seen) {
-        Map<String, Map<String, FileSettings>> said = new TreeMap<>();
-        List<ImportCheckResponse.Entry> answers = new ArrayList<>();
-        for (Seen each : seen) {
-            Map<String, FileSettings> known = said.computeIfAbsent(
+    private ImportCheckResponse toResponse(Principal caller, String environment, List<CheckedFile> checkedFiles) {
+        Map<String, Map<String, FileSettings>> settingsByApplication = new TreeMap<>();
+        List<ImportCheckResponse.Entry> entries = new ArrayList<>();
+        for (CheckedFile each : checkedFiles) {
+            Map<String, FileSettings> known = settingsByApplication.computeIfAbsent(
                     each.file.application(), name -> settings.files(caller, environment, name, ReadLevel.LINEARIZABLE));
 
-            answers.add(compare(caller, each, known.getOrDefault(each.file.file(), FileSettings.NONE)));
+            entries.add(compare(caller, each, known.getOrDefault(each.file.file(), FileSettings.NONE)));
         }
-        return new ImportCheckResponse(answers);
+        return new ImportCheckResponse(entries);
     }
 
     /** Compares a text with the current release. A tuned value is no difference while the text has the declared value. */
-    private ImportCheckResponse.Entry compare(Principal caller, Seen seen, FileSettings own) {
-        Optional<FileView> now = current(caller, seen.file);
-        List<TunedKey> tuned = files.tunedKeys(caller, seen.file);
-        List<TunedKey> kept = seen.problem == null ? TunedKey.unchangedIn(seen.file, seen.text, tuned) : List.of();
-        Seen merged = new Seen(
-                seen.file,
-                TunedKey.merge(seen.file, seen.given, kept),
-                TunedKey.merge(seen.file, seen.text, kept),
-                seen.problem,
-                seen.unset);
+    private ImportCheckResponse.Entry compare(Principal caller, CheckedFile checkedFile, FileSettings own) {
+        Optional<FileView> now = current(caller, checkedFile.file);
+        List<TunedKey> tuned = files.tunedKeys(caller, checkedFile.file);
+        List<TunedKey> kept = checkedFile.problem == null ? TunedKey.unchangedIn(checkedFile.file, checkedFile.text, tuned) : List.of();
+        CheckedFile merged = new CheckedFile(
+                checkedFile.file,
+                TunedKey.merge(checkedFile.file, checkedFile.given, kept),
+                TunedKey.merge(checkedFile.file, checkedFile.text, kept),
+                checkedFile.problem,
+                checkedFile.unset);
         return toEntry(caller, merged, now, kept, own);
     }
 
@@ -178,39 +178,39 @@ public final class ImportChecker {
     }
 
     private ImportCheckResponse.Entry toEntry(
-            Principal caller, Seen seen, Optional<FileView> now, List<TunedKey> kept, FileSettings own) {
+            Principal caller, CheckedFile checkedFile, Optional<FileView> now, List<TunedKey> kept, FileSettings own) {
         String state =
-                classify(caller, seen, now.map(each -> each.release().text()).orElse(null));
-        boolean reencrypted = !state.equals("same") && !seen.text.equals(seen.given);
+                classify(caller, checkedFile, now.map(each -> each.release().text()).orElse(null));
+        boolean reencrypted = !state.equals("same") && !checkedFile.text.equals(checkedFile.given);
         return new ImportCheckResponse.Entry(
-                seen.file.application(),
-                seen.file.cluster(),
-                seen.file.file(),
+                checkedFile.file.application(),
+                checkedFile.file.cluster(),
+                checkedFile.file.file(),
                 now.map(each -> each.release().number()).orElse(0L),
-                reencrypted || !kept.isEmpty() ? Base64.getEncoder().encodeToString(seen.text.unsafeArray()) : null,
+                reencrypted || !kept.isEmpty() ? Base64.getEncoder().encodeToString(checkedFile.text.unsafeArray()) : null,
                 state,
-                state.equals("refused") ? seen.problem : null,
+                state.equals("refused") ? checkedFile.problem : null,
                 FileJson.tunedValues(kept),
                 SettingsJson.toResponse(own),
-                ApiValues.emptyToNull(seen.unset));
+                ApiValues.emptyToNull(checkedFile.unset));
     }
 
-    private String classify(Principal caller, Seen seen, @Nullable Bytes current) {
-        if (current != null && current.equals(seen.given)) return "same";
-        if (seen.problem != null) return "refused";
+    private String classify(Principal caller, CheckedFile checkedFile, @Nullable Bytes current) {
+        if (current != null && current.equals(checkedFile.given)) return "same";
+        if (checkedFile.problem != null) return "refused";
         if (current == null) return "new";
-        return isSame(caller, seen, current) ? "same" : "changed";
+        return isSame(caller, checkedFile, current) ? "same" : "changed";
     }
 
     /** Returns whether only the ciphertexts differ. Equality confirms a guess, so only secrets that the caller may read are compared. */
-    private boolean isSame(Principal caller, Seen seen, Bytes current) {
+    private boolean isSame(Principal caller, CheckedFile checkedFile, Bytes current) {
 
         try {
-            Bytes encrypted = secrets.encrypt(seen.file, seen.text).bytes();
-            return !encrypted.equals(seen.given)
+            Bytes encrypted = secrets.encrypt(checkedFile.file, checkedFile.text).bytes();
+            return !encrypted.equals(checkedFile.given)
                     && Secrets.mask(TextFile.shown(current)).equals(Secrets.mask(TextFile.shown(encrypted)))
-                    && secrets.decryptReadable(seen.file, current, caller.rights())
-                            .equals(secrets.decryptReadable(seen.file, encrypted, caller.rights()));
+                    && secrets.decryptReadable(checkedFile.file, current, caller.rights())
+                            .equals(secrets.decryptReadable(checkedFile.file, encrypted, caller.rights()));
         } catch (AttuneException e) {
             if (e.code() == ErrorCode.OVERLOADED) throw e;
             return false;

@@ -26,9 +26,9 @@ public final class FleetTally {
     private String inactiveExample = "";
 
     /**
-     * @param unheard placeholders for the instances on nodes that have not responded
+     * @param unresponsive placeholders for the instances on nodes that have not responded
      */
-    FleetTally(Collection<NodeTally> nodes, List<Response> unheard) {
+    FleetTally(Collection<NodeTally> nodes, List<Response> unresponsive) {
         for (NodeTally node : nodes) {
             node.agreed().forEach((application, count) -> agreed.merge(application, count, Integer::sum));
             reconnecting.addAll(node.reconnecting());
@@ -39,7 +39,7 @@ public final class FleetTally {
             for (Response each : node.others())
                 if (!each.state().hasNotResponded() || !moved.contains(each.instance())) others.add(each);
         }
-        others.addAll(unheard);
+        others.addAll(unresponsive);
         reconnecting.removeAll(agreed.keySet());
         others.forEach(each -> reconnecting.remove(each.application()));
         others.sort(Comparator.comparing(Response::instance));
@@ -88,7 +88,7 @@ public final class FleetTally {
     }
 
     /** Returns the names of the instances that have not responded. */
-    public Optional<String> findSilent() {
+    public Optional<String> findUnresponsive() {
         return join(select(State::hasNotResponded).map(Response::instance));
     }
 

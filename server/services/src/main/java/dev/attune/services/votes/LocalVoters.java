@@ -77,7 +77,7 @@ public final class LocalVoters {
         if (round == null) return CompletableFuture.completedFuture(NodeTally.UNKNOWN);
         if (header.step() == RoundRequest.Step.COMMIT) round.commit(header.revision());
         Set<String> reconnecting = listReconnecting(header.scope());
-        return round.awaitNews(header.seenVersion()).thenApply(tally -> tally.withReconnecting(reconnecting));
+        return round.awaitResponses(header.seenVersion()).thenApply(tally -> tally.withReconnecting(reconnecting));
     }
 
     private synchronized Set<String> listReconnecting(InstanceScope scope) {
@@ -101,7 +101,7 @@ public final class LocalVoters {
         round = new VoteRound(lastNumber, request.header(), proposal, held);
         rounds.put(request.header().round(), round);
         byNumber.put(lastNumber, round);
-        voters.getOrDefault(request.header().scope(), Set.of()).forEach(round::ask);
+        voters.getOrDefault(request.header().scope(), Set.of()).forEach(round::requestVote);
         return round;
     }
 

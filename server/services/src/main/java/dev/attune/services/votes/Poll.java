@@ -52,15 +52,15 @@ public final class Poll implements AutoCloseable {
 
     /** Returns the votes on a proposal that was planned at this revision. */
     public FleetTally vote(long plannedRevision, VoteTimeouts timeouts) {
-        return ask(Step.PREPARE, plannedRevision, timeouts);
+        return collectVotes(Step.PREPARE, plannedRevision, timeouts);
     }
 
     /** Works like {@link #vote}, but the instances run only checks without side effects. */
     public FleetTally voteOnDryRun(long plannedRevision, VoteTimeouts timeouts) {
-        return ask(Step.DRY_RUN, plannedRevision, timeouts);
+        return collectVotes(Step.DRY_RUN, plannedRevision, timeouts);
     }
 
-    private FleetTally ask(Step first, long plannedRevision, VoteTimeouts timeouts) {
+    private FleetTally collectVotes(Step first, long plannedRevision, VoteTimeouts timeouts) {
         step = first;
         revision = plannedRevision;
         long start = nowMillis();
@@ -116,19 +116,19 @@ public final class Poll implements AutoCloseable {
                 if (news != null && news.version() > 0) tallies.put(call.getKey(), news);
                 return news != null;
             });
-            FleetTally tally = new FleetTally(tallies.values(), listUnheard());
+            FleetTally tally = new FleetTally(tallies.values(), listUnresponsive());
             if (tally.findObjection().isPresent() || isEnough.test(tally)) return tally;
         }
     }
 
-    private List<Response> listUnheard() {
-        List<Response> unheard = new ArrayList<>();
+    private List<Response> listUnresponsive() {
+        List<Response> unresponsive = new ArrayList<>();
         expected.forEach((node, applications) -> {
             if (findVersion(node) > 0) return;
             for (String each : applications)
-                unheard.add(new Response(each, "the instances on node " + node, Response.State.AWAITED, ""));
+                unresponsive.add(new Response(each, "the instances on node " + node, Response.State.AWAITED, ""));
         });
-        return unheard;
+        return unresponsive;
     }
 
     /** A node that has lost its lease is no longer expected, and its instances connect to the others. */

@@ -63,10 +63,10 @@ final class VoteRound {
                 .removeIf(
                         each -> each.state() == State.SILENT && each.instance().equals(voter.name));
         joined.add(voter.name);
-        ask(voter);
+        requestVote(voter);
     }
 
-    synchronized void ask(Voter voter) {
+    synchronized void requestVote(Voter voter) {
         Response asked = new Response(voter.scope.application(), voter.name, State.AWAITED, "");
         if (directive.kind() == Directive.Kind.DRY_RUN && !voter.knowsDryRuns) {
             record(voter, asked.with(State.ABSTAINED, "its client has no dry runs"));
@@ -112,7 +112,7 @@ final class VoteRound {
     }
 
     /** Completes when every awaited voter has responded since that version or one objects, or else after a short time. */
-    CompletableFuture<NodeTally> awaitNews(long seenVersion) {
+    CompletableFuture<NodeTally> awaitResponses(long seenVersion) {
         requestedNanos = System.nanoTime();
         synchronized (this) {
             if (version > seenVersion && isSettled()) return CompletableFuture.completedFuture(tally());

@@ -57,7 +57,7 @@ public final class SteppedRollouts {
                 Rollout rollout = rollout(each);
                 Optional<Transition> next = Coordinator.step(rollout, around(record));
                 if (next.isPresent())
-                    moved |= writer.carryOut(rollout, next.get(), "rollout").succeeded();
+                    moved |= writer.execute(rollout, next.get(), "rollout").succeeded();
             }
         }
     }
@@ -122,7 +122,7 @@ public final class SteppedRollouts {
                 Map.of(),
                 Math.max(0, clock.millis() - record.times().phaseMillis()),
                 clock.millis(),
-                writer.stands(record),
+                writer.readPointerStates(record),
                 false,
                 verdict);
     }

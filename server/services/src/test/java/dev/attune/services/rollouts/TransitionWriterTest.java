@@ -50,7 +50,7 @@ final class TransitionWriterTest {
             }));
             Transition stage = new Transition.Move(pending.movedToStage(0, 1, "", 2), List.of(), false);
 
-            createWriter(reads).carryOutOrAbort(new Rollout(pending, revision, new TreeMap<>()), stage);
+            createWriter(reads).executeOrAbort(new Rollout(pending, revision, new TreeMap<>()), stage);
 
             RolloutRecord stored =
                     RolloutRecordCodec.decodeRecord(reads.one(RolloutKeys.record("prod", 1), ReadLevel.STALE)
@@ -93,7 +93,7 @@ final class TransitionWriterTest {
             TransitionWriter writer = createWriter(reads);
             Transition start = new Transition.Move(pending.movedTo(Phase.DO_COMMIT, "", 2), List.of(), false);
 
-            assertThatThrownBy(() -> writer.carryOut(new Rollout(pending, revision, new TreeMap<>()), start, "rollout"))
+            assertThatThrownBy(() -> writer.execute(new Rollout(pending, revision, new TreeMap<>()), start, "rollout"))
                     .hasMessageContaining("full index");
 
             List<KeyValue> stored = reads.range(KeyRange.all(), ReadLevel.STALE);

@@ -14,14 +14,14 @@ final class LegacyKeyAliasesTest {
                 new String[] {"plain", "texts[404]", "routes[/x.y].to", "hosts[0]", "hosts[1]", "pools[0].ids[7]"})
             keys.put(each, each);
 
-        Map<String, String> beside = LegacyKeyAliases.beside(keys);
+        Map<String, String> withAliases = LegacyKeyAliases.addTo(keys);
 
-        assertThat(beside)
+        assertThat(withAliases)
                 .hasSize(9)
                 .containsAllEntriesOf(keys)
                 .containsEntry("texts.404", "texts[404]")
                 .containsEntry("routes.[/x.y].to", "routes[/x.y].to")
                 .containsEntry("pools[0].ids.7", "pools[0].ids[7]");
-        assertThat(LegacyKeyAliases.beside(Map.of("hosts[0]", "a"))).hasSize(1);
+        assertThat(LegacyKeyAliases.addTo(Map.of("hosts[0]", "a"))).hasSize(1);
     }
 }

@@ -182,7 +182,10 @@ public final class ApplyService {
         return startDryRun(caller, source, request, catchUp(source)).run(request.changes());
     }
 
-    /** Returns what the running instances say about the valid files of a series of changes. They run only checks without side effects. */
+    /**
+     * Collects the votes of the running instances on the valid files of a series of changes. They run only checks
+     * without side effects.
+     */
     public VoteResponse vote(Principal caller, SourceRef source, DryRunRequest request) {
         caller.require(List.of(Verb.EDIT), source.environment(), "", "");
         request.changes().forEach(each -> requireCount(each, Change.FILES_MAX));
@@ -283,7 +286,7 @@ public final class ApplyService {
         if (!operations.isEmpty()) store.run(new Operation.Txn(List.of(), operations, List.of()));
     }
 
-    /** Asks the majority once, so that the many reads of a request can be local. */
+    /** Makes one linearizable read, so that the many reads of a request can be local. */
     private ReadLevel catchUp(SourceRef source) {
         KeyspaceClient.Found found =
                 store.found(Operation.Range.of(KeyRange.key(source.changeKey(""))), ReadLevel.LINEARIZABLE);

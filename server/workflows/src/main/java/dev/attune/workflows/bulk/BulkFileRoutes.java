@@ -18,7 +18,7 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.search.FileSearch;
 import dev.attune.services.transfer.EnvironmentExporter;
 
-/** Search, export and retention over HTTP. */
+/** The HTTP routes for search, export, import checks and retention. */
 public final class BulkFileRoutes implements Routes {
     private final BulkFileService service;
 
@@ -101,9 +101,9 @@ public final class BulkFileRoutes implements Routes {
 
     private Reply checkImport(Request request) {
         String environment = FileRequests.name("environment", request.path("env"));
-        ImportCheckResponse said =
+        ImportCheckResponse response =
                 service.checkImport(request.principal(), environment, request.json(ImportCheckRequest.class));
-        return Reply.json(200, said);
+        return Reply.json(200, response);
     }
 
     private Reply export(Request request) {

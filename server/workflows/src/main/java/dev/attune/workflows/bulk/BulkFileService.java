@@ -21,9 +21,7 @@ import dev.attune.services.transfer.EnvironmentExporter;
 import dev.attune.services.transfer.ImportChecker;
 import java.util.List;
 
-/**
- * All files at once for callers: what they may not see is refused at once or left out. Thread-safe; blocks.
- */
+/** Runs operations on many files for callers. What a caller may not read is refused or omitted. Thread-safe; blocks. */
 public final class BulkFileService {
     private final FileSearch search;
     private final EnvironmentExporter export;
@@ -48,19 +46,19 @@ public final class BulkFileService {
         return search.run(caller, criteria);
     }
 
-    /** The current files that the caller may see, as a zip. Fails with {@code TOO_LARGE}. */
+    /** Returns the current files that the caller may see, as a zip. Fails with {@code TOO_LARGE}. */
     public Reply export(Principal caller, EnvironmentExporter.Criteria criteria, Reservation memory) {
         caller.require(List.of(Verb.READ), criteria.environment(), "", "");
         return export.of(caller, criteria, memory);
     }
 
-    /** Says what releasing texts would do, and changes nothing. */
+    /** Reports what importing these files would do, and changes nothing. */
     public ImportCheckResponse checkImport(Principal caller, String environment, ImportCheckRequest body) {
         caller.require(List.of(Verb.EDIT), environment, "", "");
         return imports.of(caller, environment, body);
     }
 
-    /** Removes an environment's old releases now; returns how many. */
+    /** Applies an environment's retention settings now, and returns the number of deleted releases. */
     public int retain(Principal caller, String environment) {
         caller.require(List.of(Verb.ADMIN), environment, "", "");
         return retention.run(environment);

@@ -18,18 +18,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What waits for people, over HTTP. */
+/** The HTTP route for the overview. */
 public final class OverviewRoutes implements Routes {
 
-    private final OverviewService attention;
+    private final OverviewService service;
 
-    public OverviewRoutes(OverviewService attention) {
-        this.attention = attention;
+    public OverviewRoutes(OverviewService service) {
+        this.service = service;
     }
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.get("/api/v1/attention", Permission.READ, "attention", this::waiting)
+        table.add(Route.get("/api/v1/attention", Permission.READ, "attention", this::getOverview)
                 .needs(Verb.READ)
                 .returns(200, OverviewResponse.class)
                 .summary(
@@ -38,17 +38,17 @@ public final class OverviewRoutes implements Routes {
                                 + " a word: healthy, alarms or no-leader."));
     }
 
-    private Reply waiting(Request request) {
-        return Reply.json(200, toResponse(attention.of(request.principal()), request.responseMemory()));
+    private Reply getOverview(Request request) {
+        return Reply.json(200, toResponse(service.of(request.principal()), request.responseMemory()));
     }
 
-    private static OverviewResponse toResponse(OverviewService.Seen seen, Reservation held) {
+    private static OverviewResponse toResponse(OverviewService.Overview overview, Reservation held) {
         List<OverviewResponse.Environment> environments = new ArrayList<>();
         List<RolloutRecord> rollouts = new ArrayList<>();
         List<OverviewResponse.OpenChange> changes = new ArrayList<>();
         List<PolicyInfo> policies = new ArrayList<>();
         List<OverviewResponse.RejectedRelease> rejections = new ArrayList<>();
-        for (InEnvironment each : seen.environments()) {
+        for (EnvironmentOverview each : overview.environments()) {
             environments.add(new OverviewResponse.Environment(
                     each.name(),
                     each.rules().approvals(),
@@ -64,7 +64,7 @@ public final class OverviewRoutes implements Routes {
                         each.name(), one.application(), one.file(), one.release(), one.instances(), one.reason()));
         }
 
-        String health = seen.cluster().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String health = overview.cluster().name().toLowerCase(Locale.ROOT).replace('_', '-');
         return new OverviewResponse(
                 health,
                 environments,
@@ -72,6 +72,6 @@ public final class OverviewRoutes implements Routes {
                 changes,
                 policies,
                 rejections,
-                RolloutJson.toInfos(seen.latest().stream(), held));
+                RolloutJson.toInfos(overview.latest().stream(), held));
     }
 }

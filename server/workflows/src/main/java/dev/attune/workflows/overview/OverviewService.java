@@ -31,20 +31,23 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What waits for people or is under way, in all environments that a caller may see. Callable from any thread. */
+/**
+ * Collects the items that need attention or are in progress, in all environments that a caller may see. Thread-safe;
+ * blocks.
+ */
 public final class OverviewService {
     private static final Set<ChangeState> OPEN = EnumSet.of(ChangeState.REVIEW, ChangeState.APPROVED);
     private static final int CHANGES_MAX = 100;
 
-    /** Instances that are looked at for why they rejected a release. */
+    /** The maximum number of instances that are examined for rejection reasons. */
     private static final int REASONS_MAX = 20;
 
     private final Sources sources;
 
     /**
-     * Where it looks.
+     * The services that the overview reads.
      *
-     * @param cluster what this node knows of the cluster
+     * @param cluster returns this node's view of the cluster
      */
     public record Sources(
             FileService files,
@@ -60,7 +63,7 @@ public final class OverviewService {
         this.sources = sources;
     }
 
-    /** How the cluster is, as far as everybody may know. */
+    /** The cluster's health, in a form that every caller may see. */
     public enum Health {
         HEALTHY,
         /** Something needs an operator. */
@@ -68,32 +71,32 @@ public final class OverviewService {
         NO_LEADER
     }
 
-    /** What waits in each environment, and the newest rollouts that have ended. */
-    public record Seen(Health cluster, List<InEnvironment> environments, List<RolloutRecord> latest) {}
+    /** The cluster's health, the open items of each environment, and the newest rollouts that have ended. */
+    public record Overview(Health cluster, List<EnvironmentOverview> environments, List<RolloutRecord> latest) {}
 
-    /** What this node knows of the cluster, and what waits in each environment. */
-    public Seen of(Principal caller) {
+    /** Returns the overview for a caller. */
+    public Overview of(Principal caller) {
         caller.require(Permission.KNOWN);
         NameListing found = sources.files.environments(caller, ReadLevel.LINEARIZABLE);
         List<String> withChanges = sources.changes.listEnvironments(caller);
         return collect(caller, Set.copyOf(found.names()), withChanges);
     }
 
-    private Seen collect(Principal caller, Set<String> existing, List<String> withChanges) {
+    private Overview collect(Principal caller, Set<String> existing, List<String> withChanges) {
         // The first change of an environment waits for review before the environment has a release.
         Set<String> names = new TreeSet<>(existing);
         names.addAll(withChanges);
         LatestRollouts latest = new LatestRollouts();
         ChangeListLimit limit = new ChangeListLimit();
-        List<InEnvironment> all = new ArrayList<>();
+        List<EnvironmentOverview> all = new ArrayList<>();
 
         for (String name : names) {
-            // One environment's records at a time, to limit memory use. Waiting for other nodes overlaps.
+            // One environment's records at a time, to limit memory use.
             OpenRecords open = readOpen(caller, name, latest, limit);
             List<PolicyInfo> policies = sources.proposals.waiting(caller, name);
-            all.add(in(caller, name, open, policies));
+            all.add(describeEnvironment(caller, name, open, policies));
         }
-        return new Seen(
+        return new Overview(
                 health(),
                 all.stream()
                         .filter(each -> existing.contains(each.name())
@@ -121,14 +124,14 @@ public final class OverviewService {
         return new OpenRecords(changes, rollouts);
     }
 
-    private InEnvironment in(Principal caller, String name, OpenRecords open, List<PolicyInfo> policies) {
+    private EnvironmentOverview describeEnvironment(Principal caller, String name, OpenRecords open, List<PolicyInfo> policies) {
         List<String> applications = sources.files.summarize(caller, name).applications().stream()
                 .map(ApplicationSummaries.Summary::name)
                 .toList();
         EnvironmentSettings rules = sources.settings.environment(caller, name);
         List<String> outdated = sources.changes.findOutdated(caller, name, open.changes);
         List<Rejection> rejections = rejections(caller, name);
-        return new InEnvironment(
+        return new EnvironmentOverview(
                 name, applications, rules, open.rollouts, open.changes, outdated, policies, rejections);
     }
 
@@ -149,7 +152,7 @@ public final class OverviewService {
         return all;
     }
 
-    /** One of the reasons; empty when no instance of the page gives one. */
+    /** Returns one rejection reason; empty if no instance on the page gives one. */
     private static String reason(InstancePage page, InstancePage.Has has) {
         return page.instances().stream()
                 .filter(each -> each.spec().application().equals(has.application()))

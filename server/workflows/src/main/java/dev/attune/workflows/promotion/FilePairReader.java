@@ -51,8 +51,8 @@ final class FilePairReader {
     }
 
     /**
-     * Passes the source and the target of each file whose bytes may differ to {@code visitor}, on a worker. Returns
-     * the number of all files. Fails with {@code NOT_FOUND} if the source environment has none.
+     * Passes the source and the target of each file whose bytes may differ to {@code visitor}. Returns the number of
+     * all files. Fails with {@code NOT_FOUND} if the source environment has none.
      */
     int read(Principal caller, PromotionScope scope, BiConsumer<Side, Side> visitor) {
         AtomicLong revision = new AtomicLong();

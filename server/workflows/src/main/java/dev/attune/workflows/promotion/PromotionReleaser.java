@@ -37,8 +37,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a promotion into a change request, and takes it as far as the target allows. It tracks the request, so that a repeated promotion finds
- * it, and withdraws it once the plan is another. Thread-safe; blocks.
+ * Turns a promotion into a change request, and takes it as far as the target allows. It tracks the request, so that a
+ * repeated promotion finds it, and withdraws it when the plan changes. Thread-safe; blocks.
  */
 final class PromotionReleaser {
     private static final StartRolloutRequest DEFAULT_ROLLOUT =

@@ -7,14 +7,15 @@ import dev.attune.services.outcomes.HistoryGap;
 import java.util.List;
 
 /**
- * Something that happened to a file.
+ * An event in the history of a file.
  *
- * @param what the kind of a release, {@code DELETED}, the outcome of a decision, or the phase that a rollout is in or ended with
- * @param number of the release; 0 when none was made
+ * @param what the kind of a release, {@code DELETED}, the outcome of a decision, or the current or final phase of a
+ *     rollout
+ * @param number the number of the release; 0 if none was created
  * @param replaced the release that the keys are compared with; 0 for none
- * @param keys that are others since; secrets are masked
- * @param outcome whether the release became current, as the API names it; empty when no release was made
- * @param by what it was brought about
+ * @param keys the changed keys; secrets are masked
+ * @param outcome whether the release became current, as the API names it; empty if no release was created
+ * @param by the cause of the event
  */
 public record TimelineEntry(
         long atMillis,
@@ -34,12 +35,12 @@ public record TimelineEntry(
     }
 
     /**
-     * What brought a release.
+     * The cause of a release.
      *
-     * @param rollout its number; 0 for none
-     * @param change its id; empty for none
-     * @param policy its name; empty for none
-     * @param decision of the policy; 0 for none
+     * @param rollout the rollout's number; 0 for none
+     * @param change the change's id; empty for none
+     * @param policy the policy's name; empty for none
+     * @param decision the number of the policy's decision; 0 for none
      * @param canaryMillis when a promoted release was written for its canary rule; 0 for other releases
      */
     public record Origin(

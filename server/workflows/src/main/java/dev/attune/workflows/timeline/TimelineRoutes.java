@@ -16,7 +16,7 @@ import dev.attune.http.Routes;
 import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileRequests;
 
-/** What happened to an application, over HTTP. */
+/** The HTTP route for an application's timeline. */
 public final class TimelineRoutes implements Routes {
     private static final int PAGE_MAX = 500;
 

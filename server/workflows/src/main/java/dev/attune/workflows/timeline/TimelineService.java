@@ -34,11 +34,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What happened to an application: its releases with what brought them, deletions, decisions of policies that changed nothing, and
- * rollouts that did not end well. Thread-safe; blocks.
+ * Builds the timeline of an application: its releases with their causes, deletions, policy decisions that created no
+ * release, and rollouts that have not committed. Thread-safe; blocks.
  */
 public final class TimelineService {
-    /** Releases that are read of a file at once. */
+    /** The number of releases of a file that are read at once. */
     private static final int RELEASES = 20;
 
     /** A page ends after the keys of this much content were compared. */
@@ -60,9 +60,9 @@ public final class TimelineService {
     }
 
     /**
-     * Some of it, newest first.
+     * A page of the timeline, newest first.
      *
-     * @param beforeMillis where the next page begins; 0 when nothing older is left
+     * @param beforeMillis the cursor for the next page; 0 on the last page
      */
     public record Page(List<TimelineEntry> entries, long beforeMillis) {}
 
@@ -104,7 +104,7 @@ public final class TimelineService {
         List<Decided> decided = decisions.newest(caller, environment, application);
         List<RolloutRecord> moved = rollouts.list(caller, environment).records();
 
-        unmade(decided).forEach(builder::add);
+        listDecisionsWithoutRelease(decided).forEach(builder::add);
         addUncommitted(moved, application, builder);
         Page page = builder.build();
         Origins origins = new Origins(page.entries);
@@ -115,7 +115,7 @@ public final class TimelineService {
             origins.change(environment, each);
             return true;
         });
-        return new Page(page.entries.stream().map(origins::named).toList(), page.beforeMillis);
+        return new Page(page.entries.stream().map(origins::withOrigin).toList(), page.beforeMillis);
     }
 
     /** Adds releases and deletions to one page. */
@@ -266,7 +266,7 @@ public final class TimelineService {
                     keys.stream().map(key -> key.mapValues(Secrets::mask)).toList()));
         }
 
-        /** Makes room for an entry that the page must have.  */
+        /** Reserves memory beyond the limit for an entry that the page must include. */
         private void overdraw() {
             if (resultBytes > 2 * memory.limit())
                 throw new AttuneException(
@@ -286,8 +286,10 @@ public final class TimelineService {
         }
     }
 
-    /** Decisions that made no release; the others stand beside what they made. */
-    private static List<TimelineEntry> unmade(List<Decided> decided) {
+    /**
+     * Returns entries for the decisions that created no release. The others appear as the origins of their releases.
+     */
+    private static List<TimelineEntry> listDecisionsWithoutRelease(List<Decided> decided) {
         return decided.stream()
                 .filter(each -> each.release() == 0)
                 .map(each -> new TimelineEntry(
@@ -304,7 +306,7 @@ public final class TimelineService {
                 .toList();
     }
 
-    /** Rollouts that are under way or went back; those that committed stand beside their releases. */
+    /** Adds the rollouts that have not committed. The others appear as the origins of their releases. */
     private static void addUncommitted(List<RolloutRecord> rollouts, String application, TimelinePageBuilder page) {
         for (RolloutRecord each : rollouts) {
             if (each.phase() == Phase.COMMITTED) continue;
@@ -324,7 +326,7 @@ public final class TimelineService {
         }
     }
 
-    /** What brought each release. */
+    /** Collects the origin of each release on a page. */
     private static final class Origins {
         private final Map<String, TimelineEntry.Origin> byRelease = new HashMap<>();
 
@@ -357,7 +359,7 @@ public final class TimelineService {
             byRelease.computeIfPresent(key(file, release), (same, known) -> more.apply(known));
         }
 
-        TimelineEntry named(TimelineEntry each) {
+        TimelineEntry withOrigin(TimelineEntry each) {
             return new TimelineEntry(
                     each.atMillis(),
                     each.file(),

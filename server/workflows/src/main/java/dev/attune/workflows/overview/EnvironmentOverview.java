@@ -7,14 +7,14 @@ import dev.attune.rollout.record.RolloutRecord;
 import java.util.List;
 
 /**
- * What waits or is under way in one environment.
+ * The pending and in-progress items of one environment.
  *
  * @param outdated the IDs of the changes that conflict with a newer release
- * @param rollouts the unfinished ones, newest first
- * @param changes that wait for approval or release
- * @param policies that wait for an answer, as the API shows them
+ * @param rollouts the unfinished rollouts, newest first
+ * @param changes the changes that wait for approval or release
+ * @param policies the policies that wait for a person's decision
  */
-public record InEnvironment(
+public record EnvironmentOverview(
         String name,
         List<String> applications,
         EnvironmentSettings rules,

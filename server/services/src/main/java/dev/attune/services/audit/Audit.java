@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Makes audit records for the transactions that they belong in. Callable from any thread. */
+/** Creates audit records as operations for the audited transactions. Thread-safe. */
 public final class Audit {
     private static final int FILES_PER_RECORD = 40;
 
@@ -33,7 +33,7 @@ public final class Audit {
         return clock.millis();
     }
 
-    /** The operation that writes a record; put it into the transaction that makes the change. */
+    /** Returns the operation that writes an audit record. Add it to the transaction that makes the change. */
     public Operation record(String who, String action, String target, String detail) {
         String unique = run + HexFormat.of().toHexDigits((int) count.incrementAndGet());
         AuditRecord record = AuditRecord.of(clock.millis(), unique, who, action, target, detail);

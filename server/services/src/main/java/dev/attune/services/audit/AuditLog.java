@@ -7,8 +7,8 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import java.util.List;
 
 /**
- * Records what is no transaction of the store, such as a change of the members: before it is done, and once more when
- * it was refused or failed. Thread-safe; blocks.
+ * Audits actions that are not store transactions, such as membership changes. It writes a record before the action, and
+ * another if the action fails. Thread-safe; blocks.
  */
 public final class AuditLog {
     private final KeyspaceClient reads;
@@ -19,7 +19,7 @@ public final class AuditLog {
         this.audit = audit;
     }
 
-    /** Does {@code step} after it was recorded; a step that cannot be recorded is not done. */
+    /** Writes an audit record and then runs {@code step}. The step does not run if the record cannot be written. */
     public void around(String who, String action, String target, Runnable step) {
         write(who, action, target, "");
         try {
@@ -35,7 +35,7 @@ public final class AuditLog {
         }
     }
 
-    /** One record. */
+    /** Writes one audit record in its own transaction. */
     public void write(String who, String action, String target, String detail) {
         Operation record = audit.record(who, action, target, detail);
         reads.run(new Operation.Txn(List.of(), List.of(record), List.of()));

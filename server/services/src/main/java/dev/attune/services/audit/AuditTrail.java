@@ -19,16 +19,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The chain of audit records. The leader gives records that wait their place, in the order of their revisions; a chain
- * in the changes' own transactions would make every change of the cluster wait for every other.
+ * The hash chain of audit records. The leader appends pending records in revision order. Appending them in the audited
+ * transactions would serialize all writes of the cluster.
  */
 public final class AuditTrail {
-    // Two operations a record and one for the head stay below the store's 128.
+    // Two operations per record and one for the head must stay within the store's limit of 128.
     private static final int SEALED_AT_ONCE = 60;
     private static final int READ_AT_ONCE = 3_000;
     private static final int PAGE = 500;
-    // Most links that are looked at for one page.
-    private static final int LOOKED_AT_MAX = 20_000;
+    // The maximum number of links that are scanned for one page.
+    private static final int SCANNED_MAX = 20_000;
     private static final int REMOVED_AT_ONCE = 1_000;
 
     private final KeyspaceClient reads;
@@ -39,7 +39,7 @@ public final class AuditTrail {
         this.audit = audit;
     }
 
-    /** What is recorded besides what always is. */
+    /** Returns the settings for optional audit records and for retention. */
     public AuditSettings settings(Principal caller) {
         caller.require(Permission.ADMIN);
         return settings();
@@ -51,7 +51,7 @@ public final class AuditTrail {
                 .orElse(AuditSettings.DEFAULT);
     }
 
-    /** Sets what is recorded; returns the revision. */
+    /** Replaces the audit settings, and returns the revision. */
     public long put(Principal caller, AuditSettings settings) {
         caller.require(Permission.ADMIN);
         String detail =
@@ -62,7 +62,10 @@ public final class AuditTrail {
         return reads.run(new Operation.Txn(List.of(), both, List.of())).revision();
     }
 
-    /** Links the waiting records into the chain, until none is left. Safe on several members: the head decides who was first. */
+    /**
+     * Appends all pending records to the chain. Several members may call this at once, because each append is
+     * conditional on the chain's head.
+     */
     public void seal() {
         Operation.Range keys = Operation.Range.of(AuditRecord.waiting())
                 .withView(Operation.View.KEYS_ONLY)
@@ -76,7 +79,7 @@ public final class AuditTrail {
         } while (!waiting.isEmpty() && append(waiting) && waiting.size() == READ_AT_ONCE);
     }
 
-    /** Returns false if another member was first. */
+    /** Returns false if another member appended first. */
     private boolean append(List<Bytes> waiting) {
         Optional<KeyValue> stored = head();
         AuditLink.Head head = end(stored);
@@ -109,7 +112,10 @@ public final class AuditTrail {
         return reads.one(AuditLink.Head.removedKey(), ReadLevel.LINEARIZABLE);
     }
 
-    /** Removes the oldest links behind those that are kept. Safe on several members, as {@link #seal} is. */
+    /**
+     * Deletes the oldest links beyond the retention limit. Several members may call this at once, as with
+     * {@link #seal}.
+     */
     public void trim() {
         boolean more = true;
         while (more) more = trimOnce(settings(), end(head()), removed());
@@ -122,7 +128,7 @@ public final class AuditTrail {
         long last = Math.min(head.number() - settings.keepRecords(), from + REMOVED_AT_ONCE - 1);
         if (last < from) return false;
         List<KeyValue> found = reads.range(AuditLink.range(last, last + 1), ReadLevel.LINEARIZABLE);
-        // A damaged chain is left as it is, for whoever looks into it.
+        // A corrupt chain is left unchanged for investigation.
         if (found.isEmpty()) return false;
         String hash = AuditLink.decode(found.get(0).value()).hash();
         Compare same = Compare.modRevisionIs(
@@ -139,18 +145,18 @@ public final class AuditTrail {
     }
 
     /**
-     * Which records to list.
+     * A filter for audit records.
      *
-     * @param who text in the name of who did it, whatever its case; empty for anybody
-     * @param target text in what it was done to; empty for anything
-     * @param fromMillis the first millisecond, since 1970
-     * @param toMillis the first millisecond after them
+     * @param who a case-insensitive substring of the actor's name; empty for any
+     * @param target a case-insensitive substring of the target; empty for any
+     * @param fromMillis the start time, inclusive, in epoch milliseconds
+     * @param toMillis the end time, exclusive
      */
     public record Criteria(String who, String target, long fromMillis, long toMillis) {
-        /** All of them. */
+        /** Matches all records. */
         public static final Criteria ALL = new Criteria("", "", 0, Long.MAX_VALUE);
 
-        private boolean fits(AuditRecord each) {
+        private boolean matches(AuditRecord each) {
             return contains(each.who(), who)
                     && contains(each.target(), target)
                     && each.timeMillis() >= fromMillis
@@ -163,17 +169,17 @@ public final class AuditTrail {
     }
 
     /**
-     * Links, newest first.
+     * A page of links, newest first.
      *
-     * @param before the number that the next page is to be below; 0 when nothing older is left
+     * @param before the cursor for the next page; 0 on the last page
      */
     public record Page(List<AuditLink> links, long before) {}
 
     /**
-     * Links with numbers below {@code before}, newest first. A page may have fewer than there are when they lie far apart;
-     * the next one goes on.
+     * Returns the matching links with numbers below {@code before}, newest first. The scan is limited, so a page can be
+     * short although more links match; the next page continues the scan.
      *
-     * @param before 0 to begin with the newest
+     * @param before 0 to start with the newest
      */
     public Page list(Principal caller, Criteria criteria, long before, int limit) {
         caller.require(Permission.ADMIN);
@@ -182,21 +188,21 @@ public final class AuditTrail {
         long newest = end(found).number();
         long end = before <= 0 ? newest + 1 : Math.min(before, newest + 1);
         int atOnce = criteria.equals(Criteria.ALL) ? limit : PAGE;
-        return older(criteria, end, limit, atOnce, Math.max(1, end - LOOKED_AT_MAX), new ArrayList<>());
+        return readOlder(criteria, end, limit, atOnce, Math.max(1, end - SCANNED_MAX), new ArrayList<>());
     }
 
-    private Page older(Criteria criteria, long end, int limit, int atOnce, long last, List<AuditLink> links) {
+    private Page readOlder(Criteria criteria, long end, int limit, int atOnce, long last, List<AuditLink> links) {
         KeyRange range = AuditLink.range(Math.max(1, end - atOnce), Math.max(1, end));
         List<KeyValue> all = reads.range(range, ReadLevel.LINEARIZABLE);
         for (int i = all.size() - 1; i >= 0; i--) {
             AuditLink link = AuditLink.decode(all.get(i).value());
-            if (criteria.fits(link.record())) links.add(link);
+            if (criteria.matches(link.record())) links.add(link);
             if (links.size() == limit) return page(links, link.number());
         }
         long next = end - atOnce;
         // Older ones were removed, or there never were any.
         if (all.isEmpty() || next <= 1) return page(links, 0);
-        return next <= last ? page(links, next) : older(criteria, next, limit, atOnce, last, links);
+        return next <= last ? page(links, next) : readOlder(criteria, next, limit, atOnce, last, links);
     }
 
     private static Page page(List<AuditLink> links, long before) {
@@ -204,15 +210,15 @@ public final class AuditTrail {
     }
 
     /**
-     * How the chain looks.
+     * The result of verifying the chain.
      *
-     * @param links how many were checked
-     * @param head hash of the last one; write it down elsewhere to notice a chain that was replaced as a whole
-     * @param problem what is wrong and where; empty when nothing is
+     * @param links the number of verified links
+     * @param head the hash of the last link; store it elsewhere to detect a replacement of the whole chain
+     * @param problem the corruption and its position; empty if there is none
      */
     public record Verdict(long links, String head, String problem) {}
 
-    /** Checks every link that is kept. */
+    /** Verifies all retained links. */
     public Verdict verify(Principal caller) {
         caller.require(Permission.ADMIN);
         return verify();
@@ -222,17 +228,17 @@ public final class AuditTrail {
         seal();
         Optional<KeyValue> removed = removed();
         Found found = verify(end(head()), end(removed));
-        return unlessTrimmed(found);
+        return verifyAgainIfTrimmed(found);
     }
 
-    /** What was found missing may have been removed for its age meanwhile; then what is left is checked again. */
-    private Verdict unlessTrimmed(Found found) {
+    /** Verifies again if retention deleted links during the check, because they would appear to be missing. */
+    private Verdict verifyAgainIfTrimmed(Found found) {
         if (found.verdict().problem().isEmpty()) return found.verdict();
         Optional<KeyValue> now = removed();
         return end(now).number() > found.from() ? verify() : found.verdict();
     }
 
-    /** The verdict on what follows link {@code from}. */
+    /** The result for the links after number {@code from}. */
     private record Found(Verdict verdict, long from) {}
 
     private Found verify(AuditLink.Head head, AuditLink.Head from) {

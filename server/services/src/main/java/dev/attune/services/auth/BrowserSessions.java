@@ -188,8 +188,9 @@ public final class BrowserSessions {
         long expiresMillis = holder.expiresMillis() == 0 ? latest : Math.min(latest, holder.expiresMillis());
         byte[] bits = new byte[32];
         random.nextBytes(bits);
-        String secret =
-                holder.tokenId() + SEPARATOR + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
+        String secret = holder.tokenId()
+                + SEPARATOR
+                + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
         Bytes key = kind.key(secret);
         List<KeyValue> known = reads.range(kind.ofToken(holder.tokenId()), ReadLevel.LINEARIZABLE);
         List<Operation> writes = new ArrayList<>(also);

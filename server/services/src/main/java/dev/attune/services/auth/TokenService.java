@@ -179,9 +179,12 @@ public final class TokenService implements Authorizer {
         requireScopeForRole(role, scope);
         CallerNames.require(name);
         long now = clock.millis();
-        long expiresMillis = validFor.map(time -> now + requireValidLifetime(time).toMillis()).orElse(0L);
+        long expiresMillis = validFor.map(
+                        time -> now + requireValidLifetime(time).toMillis())
+                .orElse(0L);
         String token = generate(random);
-        TokenRecord created = new TokenRecord(TokenRecord.hashOf(token), name, role, now, expiresMillis, scope, LoginSource.NONE);
+        TokenRecord created =
+                new TokenRecord(TokenRecord.hashOf(token), name, role, now, expiresMillis, scope, LoginSource.NONE);
         List<Operation> writes = List.of(
                 Operation.Put.of(created.key(), created.value()),
                 audit.record(caller.name(), "token.create", created.id() + " " + name, role.word()));

@@ -46,7 +46,10 @@ public final class ChangeJson {
     }
 
     static ChangeDetails toDetails(
-            StoredChanges.StoredChange held, List<Bytes> contents, List<ChangeComment> comments, List<Coordinate> conflicts) {
+            StoredChanges.StoredChange held,
+            List<Bytes> contents,
+            List<ChangeComment> comments,
+            List<Coordinate> conflicts) {
         Change change = held.change();
         ReleasePlan plan = held.plan();
         return new ChangeDetails(

@@ -129,7 +129,8 @@ public final class ChangeService {
             @Nullable StartRolloutRequest rollout,
             List<String> coauthors) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
-        Change change = draft(generateId(), caller, message, clock.millis(), texts).withCoauthors(coauthors);
+        Change change =
+                draft(generateId(), caller, message, clock.millis(), texts).withCoauthors(coauthors);
         return storeDraft(caller, environment, change, texts, new ReleasePlan(rollout, 0, false, null, null));
     }
 
@@ -141,7 +142,8 @@ public final class ChangeService {
     /** Creates a draft with the rollout and the release time that its author requests. */
     Change createWithPlan(Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
-        return storeDraft(caller, environment, draft(generateId(), caller, message, clock.millis(), texts), texts, plan);
+        return storeDraft(
+                caller, environment, draft(generateId(), caller, message, clock.millis(), texts), texts, plan);
     }
 
     private Change storeDraft(Principal caller, String environment, Change change, List<Text> texts, ReleasePlan plan) {
@@ -537,7 +539,8 @@ public final class ChangeService {
 
     /** Undoes a released change as a whole, as a new change. Fails with {@code CONFLICT} naming the file when one was changed since. */
     public ChangeRollback.Result rollback(Principal caller, String environment, String id, String message) {
-        return rollback.run(() -> readAuthorized(caller, Verb.ROLLBACK, environment, id), generateId(), caller.name(), message);
+        return rollback.run(
+                () -> readAuthorized(caller, Verb.ROLLBACK, environment, id), generateId(), caller.name(), message);
     }
 
     /** Reads a change, and requires the caller to have the permission on each of its files. */

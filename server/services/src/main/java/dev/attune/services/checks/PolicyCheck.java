@@ -188,7 +188,8 @@ final class PolicyCheck {
             String key = policy.keys().get(i);
             requireKey(policy, key, keys, hasSchema);
             if (!hasSchema) continue;
-            for (Setting each : listSettableValues(policy, i)) requireMatchesSchema(target, policy, text, new WantedValue(key, each), pending);
+            for (Setting each : listSettableValues(policy, i))
+                requireMatchesSchema(target, policy, text, new WantedValue(key, each), pending);
         }
     }
 

@@ -63,8 +63,7 @@ final class Schemas {
         FileSchema known = compiled.getIfPresent(pointer.sha256());
         if (known != null) return known;
         Optional<KeyValue> found = view.get(FileKeys.release(file, pointer.stable()));
-        return compile(
-                file, StoredRelease.decode(found.orElseThrow()).release().text());
+        return compile(file, StoredRelease.decode(found.orElseThrow()).release().text());
     }
 
     private FileSchema compile(Coordinate file, Bytes text) {

@@ -189,8 +189,9 @@ public final class FileRoutes implements Routes {
     private Reply page(Request request) {
         String environment = FileRequests.name("environment", request.path("env"));
         int limit = (int) Math.max(1, Math.min(request.queryLong("limit", FILES_OF_PAGE), FILES_OF_PAGE_MAX));
-        Coordinate after =
-                request.query("after").map(cursor -> parseCursor(environment, cursor)).orElse(null);
+        Coordinate after = request.query("after")
+                .map(cursor -> parseCursor(environment, cursor))
+                .orElse(null);
         FileListing listing = files.list(request.principal(), environment, after, limit, ReadLevel.of(request));
         List<FileNamePage.Entry> names =
                 listing.files().stream().map(FileRoutes::toName).toList();

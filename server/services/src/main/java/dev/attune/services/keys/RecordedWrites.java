@@ -42,8 +42,10 @@ final class RecordedWrites {
 
     CompletableFuture<CommandResult> write(String who, Command command) {
         if (command instanceof Command.Compact compact)
-            return auditThenWrite(audit.record(who, "keys.compact", "before revision " + compact.revision(), ""), command);
-        return settings().thenCompose(settings -> settings.keys() ? writeAudited(who, command) : keyspace.write(command));
+            return auditThenWrite(
+                    audit.record(who, "keys.compact", "before revision " + compact.revision(), ""), command);
+        return settings()
+                .thenCompose(settings -> settings.keys() ? writeAudited(who, command) : keyspace.write(command));
     }
 
     /** Reads the settings from this node's state, so a change takes effect as soon as this node has applied it. */
@@ -60,7 +62,8 @@ final class RecordedWrites {
     }
 
     private AuditSettings cacheSettings(java.util.Optional<KeyValue> found) {
-        CachedSettings now = found.map(each -> new CachedSettings(each.modRevision(), AuditSettings.decode(each.value())))
+        CachedSettings now = found.map(
+                        each -> new CachedSettings(each.modRevision(), AuditSettings.decode(each.value())))
                 .orElse(new CachedSettings(0, AuditSettings.DEFAULT));
         cached = now;
         return now.settings();
@@ -124,7 +127,9 @@ final class RecordedWrites {
         if (operation instanceof Operation.Put put) return describeKey(put.key());
         if (operation instanceof Operation.Delete delete) {
             KeyRange range = delete.range();
-            return range.isSingleKey() ? describeKey(range.start()) : describeKey(range.start()) + " … " + describeKey(range.end());
+            return range.isSingleKey()
+                    ? describeKey(range.start())
+                    : describeKey(range.start()) + " … " + describeKey(range.end());
         }
         Operation.Txn txn = (Operation.Txn) operation;
         for (Operation each : txn.then()) if (!CommandCheck.readsOnly(each)) return target(each);

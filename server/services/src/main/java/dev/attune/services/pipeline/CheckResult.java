@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What releasing a text would do.
+ * The result of a dry run of a release.
  *
- * @param current the release that it would follow; 0 for none
- * @param problem why it would be refused as it is
- * @param keys that would have other values; secret ones are masked
- * @param overwrites those of them that somebody else changed since the base
- * @param unresolved placeholders without a default that no file of the application gives
- * @param rules of the environment
- * @param policy the rollout policy that it goes by
- * @param rollout that is changing the file; 0 for none
+ * @param current the current release; 0 for none
+ * @param problem why the content would be refused
+ * @param keys the keys whose values would change; secrets are masked
+ * @param overwrites the changed keys that somebody else has modified since the base
+ * @param unresolved the placeholders without a default that no file of the application defines
+ * @param rules the settings of the environment
+ * @param policy the rollout policy that applies
+ * @param rollout the rollout that is changing the file; 0 for none
  */
 public record CheckResult(
         long current,

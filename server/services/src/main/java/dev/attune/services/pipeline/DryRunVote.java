@@ -4,7 +4,7 @@ import dev.attune.api.apply.VoteResponse;
 import java.util.Locale;
 
 /**
- * What the instances said about content that is not published.
+ * The result of the instances' vote on content that is not published.
  *
  * @param summary one sentence, which names the instance and its reason after a rejection
  */

@@ -34,8 +34,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates one edit, and determines what it exposes to instances. A return to what instances had before exposes nothing and is not validated
- * again, so that a rollback always works. Thread-safe; blocks.
+ * Validates one edit, and determines what it exposes to instances. A rollback to what instances had before exposes
+ * nothing and is not validated again, so that a rollback always works. Thread-safe; blocks.
  */
 final class EditValidator {
     private static final FilePlanner PLANNER = ContentParser.LIMITS;

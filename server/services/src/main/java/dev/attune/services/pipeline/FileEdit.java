@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a request wants done to one file. Every protocol translates its writes into this type. */
+/** A requested edit of one file. Every protocol translates its writes into this type. */
 public sealed interface FileEdit {
     Coordinate file();
 

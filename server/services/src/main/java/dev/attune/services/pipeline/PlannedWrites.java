@@ -50,7 +50,10 @@ public record PlannedWrites(
                 .toList();
     }
 
-    /** What becomes of one file, whose current release is {@code before}. The number 0 means that the file does not exist. */
+    /**
+     * The planned write of one file, whose current release is {@code before}. The number 0 means that the file does not
+     * exist.
+     */
     public record Move(Coordinate file, long before, FilePlan plan) {
         /** Returns the release that an edit of the whole file makes current. */
         public long after() {

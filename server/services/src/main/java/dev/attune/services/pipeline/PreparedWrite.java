@@ -10,19 +10,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write that is ready for its commit, to which the caller adds its own records.
  *
- * @param unasked the status of a write that involves no instance
+ * @param statusWithoutVote the status of a write that involves no instance
  * @param committer null if the write is one transaction and involves no instance
  */
 public record PreparedWrite(
-        ReleaseGate.AdmittedPlan plan, PlannedWrites writes, DeliveryStatus unasked, @Nullable Committer committer) {
+        ReleaseGate.AdmittedPlan plan,
+        PlannedWrites writes,
+        DeliveryStatus statusWithoutVote,
+        @Nullable Committer committer) {
     /** Commits a write for which instances are asked, and waits for its outcome. */
     @FunctionalInterface
     public interface Committer {
         DeliveryStatus commit(PlannedWrites all, Function<String, List<Operation>> onRefusal);
     }
 
-    public PreparedWrite(ReleaseGate.AdmittedPlan plan, PlannedWrites writes, DeliveryStatus unasked) {
-        this(plan, writes, unasked, null);
+    public PreparedWrite(ReleaseGate.AdmittedPlan plan, PlannedWrites writes, DeliveryStatus statusWithoutVote) {
+        this(plan, writes, statusWithoutVote, null);
     }
 
     public PreparedWrite(ReleaseGate.AdmittedPlan plan, PlannedWrites writes, Committer committer) {
@@ -45,6 +48,6 @@ public record PreparedWrite(
             Function<String, List<Operation>> onRefusal) {
         PlannedWrites all = writes.with(ownConditions, ownOperations);
         if (committer != null) return committer.commit(all, onRefusal);
-        return unasked.at(view.commit(all.conditions(), all.operations()));
+        return statusWithoutVote.at(view.commit(all.conditions(), all.operations()));
     }
 }

@@ -193,7 +193,7 @@ public final class ReleaseGate {
                     .map(text -> text.replaceAll("[^ -~]", "?"));
         }
 
-        /** Returns the most careful of the rollout policies that name a changed key. */
+        /** Returns the slowest of the rollout policies that name a changed key. */
         public Optional<PolicyRollout> findPolicy() {
             return plan.files().stream()
                     .flatMap(each ->
@@ -203,7 +203,7 @@ public final class ReleaseGate {
                                             each.snapshot().format(),
                                             each.resolved().bytes())
                                     .stream())
-                    .max(RolloutRules.careful());
+                    .max(RolloutRules.byMinimumDuration());
         }
 
         /** Returns the stored state of the files, which all belong to one environment. */
@@ -253,9 +253,10 @@ public final class ReleaseGate {
         }
 
         /**
-         * Returns the writes that store the releases for a rollout. Fails if a base is outdated or another rollout holds a file.
+         * Returns the writes that store the releases for a rollout. Fails if a base is outdated or another rollout has
+         * locked a file.
          *
-         * @param rollout the number of the rollout, or {@link Draft#WAITING} while it is queued
+         * @param rollout the number of the rollout, or {@link ReleaseMetadata#WAITING} while it is queued
          */
         public PlannedWrites toWrites(long rollout) {
             PlannedWrites writes = toValidWrites(rollout);

@@ -66,7 +66,7 @@ final class RolloutRules {
         return new RolloutRules(secrets, policies, metadata.mayReadSecrets());
     }
 
-    /** The policy that the change of a file goes by: the most careful one of those that name a key which it changes. */
+    /** Returns the rollout policy that applies to a change of a file: the slowest of those that name a changed key. */
     Optional<PolicyRollout> find(FileSnapshot snapshot, Format format, @Nullable Bytes text) {
         Coordinate file = snapshot.file();
         // A policy file has no keys, and must stay deletable when the policies are too large to load.
@@ -79,7 +79,7 @@ final class RolloutRules {
         Optional<Document> content = Optional.ofNullable(text).map(bytes -> parse(file, format, bytes));
         List<PolicyRollout> some = findByValues(snapshot, bind(snapshot, content), found);
         Optional<PolicyRollout> one = findByContent(snapshot, content, found);
-        return Stream.concat(some.stream(), one.stream()).max(careful());
+        return Stream.concat(some.stream(), one.stream()).max(byMinimumDuration());
     }
 
     /** An invalid content has no keys here; its validation refuses it. */
@@ -124,7 +124,7 @@ final class RolloutRules {
                 List<Policy> active = selectPolicies(found, application, cluster);
                 Set<String> keys = change.findChangedKeys(application, cluster, key -> active.stream()
                         .anyMatch(each -> each instanceof RolloutPolicy policy && policy.matches(key)));
-                byMostCareful(active, new TreeSet<>(keys)).ifPresent(required::add);
+                selectSlowest(active, new TreeSet<>(keys)).ifPresent(required::add);
             }
         }
         return required;
@@ -136,10 +136,10 @@ final class RolloutRules {
         Coordinate file = snapshot.file();
         List<Policy> active = selectPolicies(found, file.application(), file.cluster());
         Optional<Document> old = readCurrent(snapshot);
-        Optional<PolicyRollout> own = byMostCareful(active, findChangedKeys(snapshot, old, content));
+        Optional<PolicyRollout> own = selectSlowest(active, findChangedKeys(snapshot, old, content));
         if (old.isPresent() == content.isPresent()) return own;
         List<PolicyRollout> others = findByHiddenFiles(snapshot, content.or(() -> old), found);
-        return Stream.concat(own.stream(), others.stream()).max(careful());
+        return Stream.concat(own.stream(), others.stream()).max(byMinimumDuration());
     }
 
     /** Compares a new or deleted file with each file that it hides, one at a time. */
@@ -148,7 +148,7 @@ final class RolloutRules {
         List<PolicyRollout> required = new ArrayList<>();
         for (Coordinate file : ShadowedFiles.find(snapshot)) {
             NavigableSet<String> changed = findChangedKeys(snapshot, readCurrent(snapshot.readOther(file)), content);
-            byMostCareful(selectPolicies(found, file.application(), file.cluster()), changed)
+            selectSlowest(selectPolicies(found, file.application(), file.cluster()), changed)
                     .ifPresent(required::add);
         }
         return required;
@@ -221,7 +221,7 @@ final class RolloutRules {
                 .toList();
     }
 
-    private static Optional<PolicyRollout> byMostCareful(List<Policy> all, NavigableSet<String> changed) {
+    private static Optional<PolicyRollout> selectSlowest(List<Policy> all, NavigableSet<String> changed) {
         return all.stream()
                 .filter(RolloutPolicy.class::isInstance)
                 .map(RolloutPolicy.class::cast)
@@ -231,11 +231,11 @@ final class RolloutRules {
                                 .findFirst()
                                 .map(key -> rollout(policy, key, all))
                                 .stream())
-                .max(careful());
+                .max(byMinimumDuration());
     }
 
-    /** By how long the stages take at least. */
-    static Comparator<PolicyRollout> careful() {
+    /** Orders rollouts by the total minimum duration of their stages. */
+    static Comparator<PolicyRollout> byMinimumDuration() {
         return Comparator.comparingLong((PolicyRollout each) -> each.strategy().stages().stream()
                         .mapToLong(stage -> stage.minimumMillis())
                         .sum())

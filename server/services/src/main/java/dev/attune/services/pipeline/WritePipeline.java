@@ -124,7 +124,7 @@ public final class WritePipeline {
             return new Transactions.Commit<>(
                     all.conditions(),
                     all.operations(),
-                    revision -> result.apply(prepared.unasked().at(revision)));
+                    revision -> result.apply(prepared.statusWithoutVote().at(revision)));
         }
     }
 

@@ -27,7 +27,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** Gray rules over HTTP: another release for some instances, then promoted or dropped. */
+/**
+ * The HTTP routes for canary (gray) rules, which serve another release to some instances until they are promoted or
+ * dropped.
+ */
 public final class CanaryRoutes implements Routes {
     private static final String RULES = FileRequests.FILE + "/gray";
     private static final String RULE = RULES + "/{rule}";

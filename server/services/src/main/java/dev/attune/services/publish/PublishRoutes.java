@@ -74,7 +74,7 @@ public final class PublishRoutes implements Routes {
                         .summary("Delete the file; its releases stay and it can be rolled back to any."));
     }
 
-    /** Declares what a write has that instances can vote on. */
+    /** Declares the parameter and headers of a write that instances can vote on. */
     private static Route delivering(Route route) {
         return DeliveryStatus.declareOn(route)
                 .query("strategy", "checked, immediate or atomic; the default of the environment when absent");

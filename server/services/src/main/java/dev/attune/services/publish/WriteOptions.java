@@ -15,10 +15,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a caller changes a file, and what they believe it to be.
+ * The options of a write to one file.
  *
- * @param message in the caller's words; may be empty
- * @param baseRelease the release the caller believes is current, 0 for no file; {@link ReleaseMetadata#ANY_BASE} for no such belief
+ * @param message the caller's reason; may be empty
+ * @param baseRelease the release that must be current: 0 for no file, or {@link ReleaseMetadata#ANY_BASE} for no check
  * @param format the format to declare together with a new content; null to keep the setting
  * @param attached further writes for the transaction; skipped if the edit creates no release
  * @param servedType null unless a Nacos client sends the content; then the type that the client names, or empty
@@ -42,7 +42,7 @@ public record WriteOptions(
         this(message, baseRelease, null, List.of(), null, null, Set.of());
     }
 
-    /** Whatever is current. */
+    /** Returns options with this message and no check of the base release. */
     public static WriteOptions because(String message) {
         return new WriteOptions(message, ReleaseMetadata.ANY_BASE);
     }

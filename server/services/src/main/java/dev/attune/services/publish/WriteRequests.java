@@ -17,7 +17,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the requests that write one file have in common: their message and their base release. */
+/** Declares and parses the parameters that writes of one file share, such as the message and the base release. */
 final class WriteRequests {
     private WriteRequests() {}
 
@@ -40,7 +40,7 @@ final class WriteRequests {
                 .headers(ApiHeader.ETAG);
     }
 
-    /** Which release is edited and why; fails when the file is not as the caller's conditions say. */
+    /** Returns the message, exemptions and base release of a request. Fails if its preconditions do not hold. */
     static WriteOptions readOptions(Request request, FileService files) {
         WriteOptions options =
                 WriteOptions.because(FileRequests.message(request)).withExemptions(readExemptions(request));
@@ -63,7 +63,7 @@ final class WriteRequests {
         return requested;
     }
 
-    /** The number of the file's release; 0 without a file. */
+    /** Returns the number of the file's current release; 0 if the file does not exist. */
     private static long current(Principal caller, Coordinate file, FileService files) {
         try {
             return files.read(caller, file, ReadLevel.LINEARIZABLE).release().number();

@@ -180,7 +180,8 @@ public final class RolloutNode implements Voters {
     private Seat seat(InstanceSpec spec, SubscriptionService.Subscription subscription, boolean knowsRestarts) {
         long id = subscriptionIds.incrementAndGet();
         InstanceRef instance = new InstanceRef(spec.application(), spec.id());
-        RolloutAgent.LocalSubscription local = new RolloutAgent.LocalSubscription(spec.environment(), instance, subscription, knowsRestarts);
+        RolloutAgent.LocalSubscription local =
+                new RolloutAgent.LocalSubscription(spec.environment(), instance, subscription, knowsRestarts);
         lane.execute(() -> {
             agent.joined(id, local);
             if (!rollouts.isEmpty()) settleSoon();
@@ -246,7 +247,7 @@ public final class RolloutNode implements Voters {
 
     private boolean checkLeadership() {
         boolean now = leading.getAsBoolean();
-        // Absences and times measured in an earlier period of leadership no longer apply .
+        // Absences and times measured in an earlier period of leadership no longer apply.
         if (now && !wasLeading) controller.reset();
         wasLeading = now;
         return now;

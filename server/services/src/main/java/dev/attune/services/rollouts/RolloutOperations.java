@@ -117,8 +117,8 @@ public final class RolloutOperations {
                     : pipeline.admitWithoutWaiting(view, batch);
             reads.requireFeatureIf(request.strategy() instanceof Strategy.Checked, ClusterFeature.CHECKED_DELIVERY);
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
-            RolloutRequest chosen =
-                    RestartDefaults.apply(reads, environment, given ? request : applyPolicy(request, plan.findPolicy()));
+            RolloutRequest chosen = RestartDefaults.apply(
+                    reads, environment, given ? request : applyPolicy(request, plan.findPolicy()));
             checkGuards(environment, load, chosen.guards());
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
             RolloutRequest.Load audited = given ? auditOverride(environment, request, plan, load, who) : load;

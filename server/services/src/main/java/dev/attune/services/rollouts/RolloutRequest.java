@@ -84,8 +84,8 @@ public record RolloutRequest(
      *
      * @param items the edit of each file
      * @param change the id of the approved change that the edits belong to; empty for none
-     * @param attachments given the rollout's number, returns further conditions and writes for the transaction that starts
-     *     it
+     * @param attachments given the rollout's number, returns further conditions and writes for the transaction that
+     *     starts it
      */
     public record Load(List<FileEdit> items, String change, LongFunction<TxnAttachments> attachments) {
         public Load {

@@ -22,7 +22,7 @@ public interface SubscriptionService {
      * Returns a subscription to the files of an instance's application, which starts when it is given its sink. The
      * sink first gets the complete state at one revision, or, when resuming, one update with what changed since
      * (nothing, when nothing did), then an update for each revision that changes a file of this instance. Revisions
-     * never go backwards : when this node is behind {@code resumeAfterRevision}, nothing is sent until it has caught
+     * never go backwards: when this node is behind {@code resumeAfterRevision}, nothing is sent until it has caught
      * up. Fails with {@code OVERLOADED} if the node has no memory for another subscription.
      */
     Function<SubscriptionSink, Subscription> subscribe(Principal caller, Criteria criteria);

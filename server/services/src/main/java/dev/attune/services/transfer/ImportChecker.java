@@ -60,7 +60,8 @@ public final class ImportChecker {
     }
 
     /** A checked file. The problem is null if the file may be released. */
-    private record CheckedFile(Coordinate file, Bytes given, Bytes text, @Nullable String problem, List<String> unset) {}
+    private record CheckedFile(
+            Coordinate file, Bytes given, Bytes text, @Nullable String problem, List<String> unset) {}
 
     public ImportCheckResponse of(Principal caller, String environment, ImportCheckRequest body) {
         String from = body.from() == null ? environment : FileRequests.name("from", body.from());
@@ -158,7 +159,9 @@ public final class ImportChecker {
     private ImportCheckResponse.Entry compare(Principal caller, CheckedFile checkedFile, FileSettings own) {
         Optional<FileView> now = current(caller, checkedFile.file);
         List<TunedKey> tuned = files.tunedKeys(caller, checkedFile.file);
-        List<TunedKey> kept = checkedFile.problem == null ? TunedKey.unchangedIn(checkedFile.file, checkedFile.text, tuned) : List.of();
+        List<TunedKey> kept = checkedFile.problem == null
+                ? TunedKey.unchangedIn(checkedFile.file, checkedFile.text, tuned)
+                : List.of();
         CheckedFile merged = new CheckedFile(
                 checkedFile.file,
                 TunedKey.merge(checkedFile.file, checkedFile.given, kept),
@@ -179,15 +182,17 @@ public final class ImportChecker {
 
     private ImportCheckResponse.Entry toEntry(
             Principal caller, CheckedFile checkedFile, Optional<FileView> now, List<TunedKey> kept, FileSettings own) {
-        String state =
-                classify(caller, checkedFile, now.map(each -> each.release().text()).orElse(null));
+        String state = classify(
+                caller, checkedFile, now.map(each -> each.release().text()).orElse(null));
         boolean reencrypted = !state.equals("same") && !checkedFile.text.equals(checkedFile.given);
         return new ImportCheckResponse.Entry(
                 checkedFile.file.application(),
                 checkedFile.file.cluster(),
                 checkedFile.file.file(),
                 now.map(each -> each.release().number()).orElse(0L),
-                reencrypted || !kept.isEmpty() ? Base64.getEncoder().encodeToString(checkedFile.text.unsafeArray()) : null,
+                reencrypted || !kept.isEmpty()
+                        ? Base64.getEncoder().encodeToString(checkedFile.text.unsafeArray())
+                        : null,
                 state,
                 state.equals("refused") ? checkedFile.problem : null,
                 FileJson.tunedValues(kept),
@@ -206,7 +211,8 @@ public final class ImportChecker {
     private boolean isSame(Principal caller, CheckedFile checkedFile, Bytes current) {
 
         try {
-            Bytes encrypted = secrets.encrypt(checkedFile.file, checkedFile.text).bytes();
+            Bytes encrypted =
+                    secrets.encrypt(checkedFile.file, checkedFile.text).bytes();
             return !encrypted.equals(checkedFile.given)
                     && Secrets.mask(TextFile.shown(current)).equals(Secrets.mask(TextFile.shown(encrypted)))
                     && secrets.decryptReadable(checkedFile.file, current, caller.rights())

@@ -124,7 +124,8 @@ public final class OverviewService {
         return new OpenRecords(changes, rollouts);
     }
 
-    private EnvironmentOverview describeEnvironment(Principal caller, String name, OpenRecords open, List<PolicyInfo> policies) {
+    private EnvironmentOverview describeEnvironment(
+            Principal caller, String name, OpenRecords open, List<PolicyInfo> policies) {
         List<String> applications = sources.files.summarize(caller, name).applications().stream()
                 .map(ApplicationSummaries.Summary::name)
                 .toList();

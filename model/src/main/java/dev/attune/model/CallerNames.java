@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Validates and compares the names of users and tokens. Callers with the same name count as one person. */
 public final class CallerNames {
-    // The server's own authors, such as data-directory:n1, have a colon.
+    // The author names that the server itself uses, such as data-directory:n1, contain a colon.
     private static final Pattern VALID = Pattern.compile("[\\p{L}\\p{M}\\p{N}._@+'·-]{1,128}");
 
     private CallerNames() {}

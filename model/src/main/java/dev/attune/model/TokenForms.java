@@ -18,7 +18,10 @@ public final class TokenForms {
         return token.startsWith("ey") && JWT.matcher(token).matches();
     }
 
-    /** Returns what outlasts a token's rotation: the issuer and subject of a JSON Web Token, and otherwise the token itself. */
+    /**
+     * Returns the part of a token that survives rotation: the issuer and subject of a JSON Web Token, or else the whole
+     * token.
+     */
     public static String toStableForm(String token) {
         Matcher parts = JWT.matcher(token);
         // No Base64 text has this length.

@@ -46,7 +46,7 @@ public record Audience(Set<String> applications, List<String> addresses, Map<Str
         return basisPoints == EVERYONE || place(salt, instance.id()) < basisPoints;
     }
 
-    /** Where in 0..9999 an instance stands. */
+    /** Returns the instance's hash bucket, in 0..9999. */
     static int place(String salt, String instance) {
         String hash = Digests.sha256(Bytes.utf8(salt + "\n" + instance));
         return (int) (Long.parseLong(hash.substring(0, 8), 16) % EVERYONE);

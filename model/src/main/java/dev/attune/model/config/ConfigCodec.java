@@ -75,7 +75,10 @@ public final class ConfigCodec {
                 in.bool() ? readMap(in, Integer.MAX_VALUE) : null));
     }
 
-    /** What a layer has in common with its file, which is most of the first one, is written once. */
+    /**
+     * Encodes a layer. Content and keys that equal those of its file, as is usual for the first layer, are not
+     * repeated.
+     */
     private static void write(Encoder out, FileLayer layer, FileContent of) {
         Coordinate file = layer.file();
         out.text(file.environment())

@@ -29,7 +29,7 @@ public final class MergedKeys {
         return given;
     }
 
-    /** Whether there is the key already, or the list that it is an element of, or the list in whose place it stands. */
+    /** Returns whether an earlier layer has this key, a list with this name, or a list that contains this key. */
     private boolean isHidden(String key) {
         if (keys.containsKey(key) || lists.contains(key)) return true;
         for (int at = key.indexOf('['); at > 0; at = key.indexOf('[', at + 1)) {
@@ -39,7 +39,9 @@ public final class MergedKeys {
         return false;
     }
 
-    /** Names in brackets are keys of maps, as in {@code logging.level[com.example]}. */
+    /**
+     * Returns whether the brackets hold a list index, as opposed to a map key as in {@code logging.level[com.example]}.
+     */
     private static boolean isElement(String key, int at) {
         int end = at + 1;
         while (end < key.length() && key.charAt(end) >= '0' && key.charAt(end) <= '9') end++;

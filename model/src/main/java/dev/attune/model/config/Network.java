@@ -3,13 +3,13 @@ package dev.attune.model.config;
 import java.util.Arrays;
 
 /**
- * An address or a range of addresses, IPv4 or IPv6, in numbers only: nothing is looked up.
+ * An IPv4 or IPv6 address or CIDR range. Only numeric addresses are accepted, so there is no DNS lookup.
  *
  * @param address 4 or 16 bytes
- * @param prefix how many leading bits must agree
+ * @param prefix the number of leading bits that must match
  */
 record Network(byte[] address, int prefix) {
-    /** Reads {@code 10.1.2.3}, {@code 10.0.0.0/8}, {@code fd00::/8}. */
+    /** Parses text such as {@code 10.1.2.3}, {@code 10.0.0.0/8} or {@code fd00::/8}. */
     static Network parse(String text) {
         int slash = text.indexOf('/');
         byte[] address = address(slash < 0 ? text : text.substring(0, slash));
@@ -19,7 +19,7 @@ record Network(byte[] address, int prefix) {
         return new Network(address, prefix);
     }
 
-    /** Whether the address lies in this; false for text that is no address. */
+    /** Returns whether the address is in this range; false if the text is not an IP address. */
     boolean contains(String ip) {
         byte[] other;
         try {

@@ -11,18 +11,18 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a value apart by Spring's rules: a placeholder ends where its brace is closed, the first colon outside of a
- * nested one ends its name, and a backslash makes the next dollar-brace or colon plain. A second dollar sign does so as
- * well, which is Attune's own. Every brace is looked at once, whatever the value.
+ * Parses a value by Spring's rules. A placeholder ends at its matching brace, and its name ends at the first colon
+ * outside a nested placeholder. A backslash escapes the next dollar-brace or colon. As an Attune extension, a second
+ * dollar sign also escapes a dollar-brace. Braces are matched in a single pass, whatever the input.
  */
 final class PlaceholderParser {
-    /** Placeholders in placeholders; what lies deeper is text. */
+    /** The maximum nesting depth. Deeper placeholders are treated as literal text. */
     private static final int DEPTH_MAX = 64;
 
     private static final int PLACEHOLDER_BYTES = 300;
 
     private final String value;
-    /** For each opening brace where it is closed; -1 when it is not. */
+    /** The position of the matching closing brace for each opening brace, or -1 if there is none. */
     private final int[] ends;
 
     private final LongConsumer memory;
@@ -35,11 +35,11 @@ final class PlaceholderParser {
     }
 
     /**
-     * A piece of a value.
+     * A literal or a placeholder in a value.
      *
-     * @param text itself, or what stands between the braces of a placeholder
-     * @param name what gives the name of a placeholder; null for text
-     * @param otherwise what stands for it when the name has no value; null when nothing does
+     * @param text the literal text, or the text between the placeholder's braces
+     * @param name the parts of the placeholder's name; null for a literal
+     * @param otherwise the parts of the placeholder's default; null if it has none
      */
     record Part(String text, @Nullable List<Part> name, @Nullable List<Part> otherwise) {
         static Part text(String text) {
@@ -59,14 +59,14 @@ final class PlaceholderParser {
         return result;
     }
 
-    /** The value with these pieces replaced where they are no plain text. */
+    /** Returns the value with every unescaped occurrence of a key of {@code pieces} replaced. */
     static String filled(String value, Map<String, String> pieces) {
         return new PlaceholderParser(value, bytes -> {}).filled(pieces);
     }
 
     private String filled(Map<String, String> pieces) {
         StringBuilder out = new StringBuilder();
-        // Placeholders that this one lies in; deeper ones are not looked up, so that the work is bounded.
+        // The current nesting depth. Placeholders beyond DEPTH_MAX are not looked up, which limits the work.
         int depth = 0;
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
@@ -160,7 +160,7 @@ final class PlaceholderParser {
         return new Part(text, name, null);
     }
 
-    /** Where the colon is that ends the name; -1 when there is none that is not escaped. */
+    /** Returns the position of the first unescaped colon, which ends the name, or -1 if there is none. */
     private static int colon(String text) {
         int at = text.indexOf(':');
         while (at > 0 && text.charAt(at - 1) == '\\') at = text.indexOf(':', at + 1);

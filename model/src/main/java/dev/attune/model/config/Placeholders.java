@@ -26,15 +26,15 @@ public final class Placeholders {
     private static final int LOOKUP_BYTES = 16;
     private static final int SET_ENTRY_BYTES = 64;
 
-    /** Names that stand for one another in a row. */
+    /** The maximum length of a chain of references. */
     private static final int CHAIN_MAX = 64;
 
-    /** What all values together may grow by. */
+    /** The maximum number of characters that substitutions may add to all values together. */
     private static final int GROWTH_MAX = 16 << 20;
 
     private final Function<String, @Nullable String> written;
     private final Function<String, @Nullable String> outside;
-    /** Whether what has no value is left for a later reader, and all else written for one. */
+    /** Whether unresolved placeholders are kept for a later resolver. If so, literal text is escaped. */
     private final boolean partly;
 
     private final Map<String, Resolved> known = new LinkedHashMap<>();
@@ -175,7 +175,7 @@ public final class Placeholders {
         if (parts == null) return placeholder.text();
         memory.accept(LOOKUP_BYTES);
         String name = text(parts, unresolved);
-        // A name may hold a colon that nobody escaped.
+        // The colon may be an unescaped part of the name, so try the whole text first.
         boolean whole = isPlain(placeholder.text()) && !placeholder.text().equals(name);
         Resolved value = whole ? value(placeholder.text()) : null;
         if (value == null) value = value(name);

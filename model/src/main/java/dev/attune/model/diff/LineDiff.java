@@ -73,7 +73,9 @@ public final class LineDiff {
         lines.addAll(backward);
     }
 
-    /** The furthest points after 0, 1, 2 … edits, the last of which reaches the end; empty when too many are needed. */
+    /**
+     * Returns the furthest points after 0, 1, 2 … edits, until the end is reached; empty if that takes too many edits.
+     */
     private List<int[]> search(int from, int aEnd, int bEnd) {
         int n = aEnd - from;
         int m = bEnd - from;
@@ -148,7 +150,7 @@ public final class LineDiff {
         return line.endsWith("\n") ? line.substring(0, line.length() - 1) : line;
     }
 
-    /** Lines with their line feeds; the last may have none. */
+    /** Splits the text into lines, keeping the line feeds. The last line may have none. */
     private static List<String> split(String text) {
         List<String> lines = new ArrayList<>();
         int start = 0;

@@ -38,11 +38,14 @@ public final class ClientFrameCodec {
     private static final int READ_FILE = 14;
     private static final int REPORT = 15;
     private static final int ANSWER = 16;
-    /** A subscription whose client understands directives; a number of its own, since older members know none. */
+    /**
+     * A subscription whose client understands directives. It has its own number because older nodes do not support
+     * them.
+     */
     private static final int SUBSCRIBE_AND_VOTE = 17;
 
     private static final int MEASURED = 18;
-    /** The same of a client that also resolves placeholders itself. */
+    /** Like {@link #SUBSCRIBE_AND_VOTE}, for a client that also resolves placeholders itself. */
     private static final int SUBSCRIBE_AS_WRITTEN = 19;
 
     private static final int REPORT_WITH_KEYS = 20;

@@ -23,7 +23,7 @@ public record LogLine(long atMillis, String level, String text) {
     /** Maps the level name of a logging library to one of the five levels. Unknown names map to INFO. */
     public static String level(String word) {
         String upper = word.toUpperCase(Locale.ROOT).strip();
-        // Some write levels between two others as ERROR+2.
+        // Some libraries write intermediate levels such as ERROR+2.
         int sign = Math.max(upper.indexOf('+'), upper.indexOf('-'));
         return switch (sign > 0 ? upper.substring(0, sign) : upper) {
             case "TRACE", "FINEST", "FINER", "ALL", "VERBOSE", "SILLY", "TRC", "VRB", "T" -> "TRACE";

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The encoding that the first line of an XML file names. */
+/** Reads the encoding from the XML declaration of a file. */
 final class Declaration {
     private static final int LENGTH_MAX = 200;
     private static final String START = "<?xml";
@@ -17,7 +17,7 @@ final class Declaration {
 
     private Declaration() {}
 
-    /** What is declared; UTF-8 when nothing is. */
+    /** Returns the declared charset, or UTF-8 if none is declared. */
     static Charset charset(String name, Bytes bytes) {
         if (!bytes.startsWith(Bytes.utf8(START))) return StandardCharsets.UTF_8;
         byte[] head = Arrays.copyOf(bytes.unsafeArray(), Math.min(bytes.size(), LENGTH_MAX));
@@ -31,15 +31,15 @@ final class Declaration {
                     matcher.start(1) + 1,
                     "encoding: " + declared + " is not known here (expected: save the file as UTF-8 and declare that)");
         Charset charset = Charset.forName(declared);
-        // What could be read up to here is in no encoding that spells ASCII otherwise.
+        // The declaration was readable as ASCII, so the file cannot be in an encoding that is incompatible with ASCII.
         boolean fits = START.equals(new String(START.getBytes(StandardCharsets.US_ASCII), charset));
         return fits ? charset : StandardCharsets.UTF_8;
     }
 
     /**
-     * Whether the bytes are UTF-8 whatever is declared, as after an editor that saves all files so. Two letters of
-     * another encoding may look like one of UTF-8 by chance, but not like one that takes three bytes; and hardly any
-     * text with one byte a letter looks like UTF-8 at all.
+     * Returns whether the bytes are UTF-8 despite the declaration, as happens when an editor saves every file as UTF-8.
+     * Text in another multi-byte encoding may form a two-byte UTF-8 sequence by accident, but not a three-byte one.
+     * Non-ASCII text in a single-byte encoding is hardly ever valid UTF-8.
      */
     static boolean isWrong(Charset declared, Bytes bytes) {
         CharBuffer out = CharBuffer.allocate(bytes.size());

@@ -158,7 +158,7 @@ public final class TextFile {
         return true;
     }
 
-    /** Every second byte of what is mostly ASCII is zero then, and no text has so many of them. */
+    /** In UTF-16 text that is mostly ASCII, every second byte is zero. Other text never has that many zeros. */
     private static boolean looksLikeUtf16(Bytes bytes) {
         int[] zeros = new int[2];
         for (int i = 0; i < bytes.size(); i++) if (bytes.at(i) == 0) zeros[i & 1]++;
@@ -178,7 +178,10 @@ public final class TextFile {
         throw at(name, out, out.length(), "not " + charset + hint + " (expected: " + SAVE + ")");
     }
 
-    /** Whether all could be read; {@code out} then holds the text, else what comes before the first fault. */
+    /**
+     * Decodes into {@code out}, and returns whether the input was valid. If not, {@code out} holds the text before the
+     * first error.
+     */
     static boolean decode(Bytes bytes, int from, Charset charset, CharBuffer out) {
         CharsetDecoder decoder = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)

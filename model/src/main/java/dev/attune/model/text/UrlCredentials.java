@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 
 /** Hides the credentials of URLs, Attune tokens and private keys in messages, log lines and stored descriptions. */
 public final class UrlCredentials {
-    // A user name alone may be a token. People also type passwords with an unescaped @ or /, which a port number is
-    // told from.
+    // A user name alone may be a token. Passwords may contain an unescaped @ or /, and must not be confused with a port
+    // number.
     private static final Pattern USER_INFO =
             Pattern.compile("(?<=://)(?:[^\\s/:@\\[]*+:(?![0-9]*+[/,])\\S{0,1024}|[^\\s/]*)@");
     private static final Pattern SSH_USER = Pattern.compile("[^:]*@");

@@ -46,12 +46,12 @@ public final class TrustedCertificates {
         }
     }
 
-    /** As the JDK reads it: a byte order mark before the first line would hide its certificate. */
+    /** Re-encodes the text as UTF-8 without a byte order mark, which would make the JDK skip the first certificate. */
     private static byte[] plain(byte[] pem) {
         try {
             return TextFile.read("authority", pem).getBytes(StandardCharsets.UTF_8);
         } catch (UnreadableTextException e) {
-            // Certificates may be binary too.
+            // The certificates may be binary (DER).
             return pem;
         }
     }

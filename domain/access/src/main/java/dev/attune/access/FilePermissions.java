@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What a principal may do to files. What it may not even see looks as if it did not exist.
+ * A principal's permissions on files. A file that it may not read is reported as not found.
  *
  * @param foldersOnly whether a pattern such as {@code east/*} names only a folder, and not also an overlay
  */
 public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
-    /** Nothing. */
+    /** No permissions. */
     public static final FilePermissions NONE = new FilePermissions(List.of());
 
     private static final FilePermissions READER = new FilePermissions(List.of(Grant.everywhere(EnumSet.of(Verb.READ))));
@@ -32,7 +32,7 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         this(grants, false);
     }
 
-    /** Those of a role that is not scoped. */
+    /** Returns the permissions that a role has without any grant. */
     public static FilePermissions of(Role role) {
         return switch (role) {
             case READER -> READER;
@@ -53,7 +53,7 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
                 foldersOnly);
     }
 
-    /** Only what concerns secret values, so that holders who see the same compare equal. */
+    /** Returns only the grants that allow reading secrets, so that callers who see the same secrets compare equal. */
     public FilePermissions ofSecrets() {
         return new FilePermissions(
                 grants.stream().filter(each -> each.includes(Verb.READ_SECRET)).toList(), foldersOnly);
@@ -65,10 +65,10 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         return new FilePermissions(all, foldersOnly);
     }
 
-    /** Returns whether this may be done to the file in every overlay. An empty application or file means any. */
+    /** Returns whether the verb is allowed on the file in every overlay. An empty application or file means any. */
     public boolean allows(Verb verb, String environment, String application, String file) {
         for (Grant each : grants) {
-            // The rules of an environment concern everything in it.
+            // An environment's rules affect all of its files, so the grant must cover them all.
             boolean covered = verb == Verb.ADMIN && application.isEmpty()
                     ? each.coversAllOf(environment)
                     : each.covers(environment, application, file);
@@ -84,7 +84,7 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         return false;
     }
 
-    /** Returns whether this may be done to the file in at least one overlay. */
+    /** Returns whether the verb is allowed on the file in at least one overlay. */
     public boolean allowsInSomeOverlay(Verb verb, String environment, String application, String file) {
         return allows(verb, environment, application, file)
                 || (!foldersOnly
@@ -99,20 +99,20 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         return allows(Verb.OBSERVE, environment, application, "");
     }
 
-    /** Whether anything in the environment may be seen. */
+    /** Returns whether anything in the environment may be read. */
     public boolean sees(String environment) {
         return allows(Verb.READ, environment, "", "");
     }
 
-    /** Whether this may be done to every file of the application, those included that do not exist yet. */
+    /** Returns whether the verb is allowed on every file of the application, including future files. */
     public boolean allowsAll(Verb verb, String environment, String application) {
         return grants.stream().anyMatch(each -> each.coversAllOf(environment, application) && each.includes(verb));
     }
 
     /**
-     * Returns when each verb is allowed.
+     * Checks that every verb is allowed.
      *
-     * @throws AttuneException {@code NOT_FOUND} for what may not be seen, {@code PERMISSION_DENIED} for what may
+     * @throws AttuneException {@code NOT_FOUND} if the file may not even be read, otherwise {@code PERMISSION_DENIED}
      */
     public void require(Collection<Verb> verbs, String environment, String application, String file) {
         require(verbs, verb -> allows(verb, environment, application, file));
@@ -131,7 +131,7 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         }
     }
 
-    /** Returns when all of these files may be seen, or, when none is named, every file of the application. */
+    /** Checks that all of these files may be read. An empty collection means every file of the application. */
     public void requireReadable(String environment, String application, Collection<String> files) {
         if (files.isEmpty() && !allowsAll(Verb.READ, environment, application)) {
             if (!allows(Verb.READ, environment, application, "")) throw absent();
@@ -142,7 +142,7 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         for (String file : files) require(List.of(Verb.READ), environment, application, file);
     }
 
-    /** The failure for what may not be seen: the same as for what is not there. */
+    /** Returns the error for a resource that may not be read. It does not reveal whether the resource exists. */
     public static AttuneException absent() {
         return new AttuneException(
                 ErrorCode.NOT_FOUND, "This does not exist, or your token does not have the right to see it.");

@@ -5,7 +5,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Some verbs on some files. Patterns match whole names; {@code *} stands for any characters.
+ * Allows a set of verbs on the files that match three patterns. Patterns match whole names; {@code *} stands for any
+ * characters.
  *
  * @param environment pattern of environments
  * @param application pattern of applications
@@ -23,7 +24,7 @@ public record Grant(String environment, String application, String file, Set<Ver
         verbs = java.util.Collections.unmodifiableSet(EnumSet.copyOf(verbs));
     }
 
-    /** Some verbs on everything. */
+    /** Returns a grant of these verbs on all files. */
     public static Grant everywhere(Set<Verb> verbs) {
         return new Grant(ANY, ANY, ANY, verbs);
     }
@@ -34,7 +35,7 @@ public record Grant(String environment, String application, String file, Set<Ver
         return verb == Verb.READ && verbs.stream().anyMatch(each -> each != Verb.READ_SECRET && each != Verb.REPORT);
     }
 
-    /** Whether it covers this file; an empty name asks whether it covers any. */
+    /** Returns whether this grant covers the file. An empty argument matches any pattern. */
     boolean covers(String env, String app, String name) {
         return (env.isEmpty() || matches(environment, env))
                 && (app.isEmpty() || matches(application, app))
@@ -58,12 +59,12 @@ public record Grant(String environment, String application, String file, Set<Ver
                 && matches(file.substring(slash + 1), name);
     }
 
-    /** Whether it covers everything in the environment. */
+    /** Returns whether this grant covers everything in the environment. */
     boolean coversAllOf(String env) {
         return matches(environment, env) && application.equals(ANY) && file.equals(ANY);
     }
 
-    /** Whether it covers every file of the application. */
+    /** Returns whether this grant covers every file of the application. */
     boolean coversAllOf(String env, String app) {
         return matches(environment, env) && matches(application, app) && file.equals(ANY);
     }

@@ -1,21 +1,21 @@
 package dev.attune.access;
 
-/** What a route demands of its caller. Every route names exactly one; there is no default. */
+/** The permission that a route requires. Every route names exactly one; there is no default. */
 public enum Permission {
-    /** Nothing: only for answers that tell nothing about the data, such as whether the process is up. */
+    /** No authentication. Only for responses that reveal nothing about the data, such as liveness checks. */
     PUBLIC,
-    /** Any valid token, whatever it may do: for answers about the caller. */
+    /** Any valid token, whatever its role. For responses about the caller itself. */
     KNOWN,
-    /** To see what the server measures of itself. */
+    /** Reading the server's own metrics. */
     MONITOR,
-    /** To see configuration, keys and the state of the cluster. */
+    /** Reading configuration, keys and the cluster status. */
     READ,
-    /** To change configuration, keys and leases. */
+    /** Changing configuration, keys and leases. */
     PUBLISH,
     /** Reading raw keys: all of them with {@link #READ}, or some by a {@link KeyGrant}. */
     READ_KEYS,
     /** Changing raw keys and leases: all of them with {@link #PUBLISH}, or some by a {@link KeyGrant}. */
     WRITE_KEYS,
-    /** To change the cluster, its members and its tokens, and to take copies of all data. */
+    /** Managing the cluster, its members and its tokens, and taking backups. */
     ADMIN
 }

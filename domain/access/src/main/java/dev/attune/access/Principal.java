@@ -10,16 +10,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Who sent a request.
+ * The caller of a request.
  *
- * @param name what people called the token when they made it; for logs and history, never for decisions
- * @param role empty for a caller without a credential, who may use public routes only
- * @param tokenId names the token, so that its streams are cut when it is revoked; empty without one
- * @param expiresMillis when the token ends, in milliseconds since 1970, and its streams with it; 0 for never
- * @param rights what it may do to files
- * @param groups whose grants are among its rights
- * @param rightsRevision the store's revision that they were read at; a later change may have ended them
- * @param keyGrants its access to raw keys, in addition to that of its role
+ * @param name the name that the token was given at creation; for logs and history, never for authorization
+ * @param role empty for an unauthenticated caller, who may use only public routes
+ * @param tokenId identifies the token, so that its streams are closed when it is revoked; empty without a token
+ * @param expiresMillis when the token expires and its streams are closed, in epoch milliseconds; 0 for never
+ * @param rights the permissions on files
+ * @param groups the groups whose grants are included in {@code rights}
+ * @param rightsRevision the store revision at which the permissions were read; a later change may have revoked them
+ * @param keyGrants the access to raw keys, in addition to that of the role
  */
 public record Principal(
         String name,
@@ -38,7 +38,7 @@ public record Principal(
         keyGrants = List.copyOf(keyGrants);
     }
 
-    /** Without grants on raw keys. */
+    /** Creates a principal without grants on raw keys. */
     public Principal(
             String name,
             Optional<Role> role,
@@ -50,12 +50,12 @@ public record Principal(
         this(name, role, tokenId, expiresMillis, rights, groups, rightsRevision, List.of());
     }
 
-    /** With a token that does not end by itself, and the rights of its role. */
+    /** Creates a principal with the permissions of its role and a token that never expires. */
     public Principal(String name, Optional<Role> role, String tokenId) {
         this(name, role, tokenId, 0, 0);
     }
 
-    /** With the rights of its role. */
+    /** Creates a principal with the permissions of its role. */
     public Principal(String name, Optional<Role> role, String tokenId, long expiresMillis, long rightsRevision) {
         this(
                 name,
@@ -67,7 +67,7 @@ public record Principal(
                 rightsRevision);
     }
 
-    /** What it may do to files, as it was granted. */
+    /** Returns the grants on files. */
     public List<Grant> grants() {
         return rights.grants();
     }
@@ -96,7 +96,7 @@ public record Principal(
                 || keyGrants.stream().anyMatch(each -> (each.write() || !write) && each.covers(range));
     }
 
-    /** Returns when this caller holds {@code permission}, else fails: what is not allowed is denied. */
+    /** Checks that this caller has the permission. Fails with {@code UNAUTHENTICATED} or {@code PERMISSION_DENIED}. */
     public void require(Permission permission) {
         if (may(permission)) return;
         if (role.isEmpty()) throw unknown();
@@ -114,27 +114,30 @@ public record Principal(
     }
 
     /**
-     * Returns when this caller may do all of {@code verbs} to a file; an empty application or file means any, and what
-     * may not be seen is then left out. What may not be seen is {@code NOT_FOUND}.
+     * Checks that this caller may apply all {@code verbs} to a file. A file that it may not read is reported as
+     * {@code NOT_FOUND}. An empty application or file means any; the route must then omit what may not be read.
      */
     public void require(Collection<Verb> verbs, String environment, String application, String file) {
         if (role.isEmpty()) throw unknown();
         rights.require(verbs, environment, application, file);
     }
 
-    /** The same for one file. */
+    /** Checks that this caller may apply all {@code verbs} to one file. */
     public void require(Coordinate file, Verb... verbs) {
         if (role.isEmpty()) throw unknown();
         for (Verb verb : verbs) rights.require(verb, file);
     }
 
-    /** The same for a file whose overlay is not known yet, or for reading what all overlays of a file share. */
+    /**
+     * Checks that the verbs are allowed in at least one overlay. Use this method if the overlay is not known yet, or to
+     * read data that all overlays of a file share.
+     */
     public void requireInSomeOverlay(Collection<Verb> verbs, String environment, String application, String file) {
         if (role.isEmpty()) throw unknown();
         FilePermissions.require(verbs, verb -> rights.allowsInSomeOverlay(verb, environment, application, file));
     }
 
-    /** Returns when this caller may see all of these files, or, when none is named, every file of the application. */
+    /** Checks that this caller may read all of these files. An empty collection means every file of the application. */
     public void requireReadable(String environment, String application, Collection<String> files) {
         if (role.isEmpty()) throw unknown();
         rights.requireReadable(environment, application, files);

@@ -4,17 +4,17 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Locale;
 
-/** What a token may do. */
+/** The role of a token, which determines its permissions. */
 public enum Role {
-    /** Sees configuration, keys and the cluster's state. */
+    /** May read configuration, keys and the cluster status. */
     READER,
-    /** Changes configuration, keys and leases as well. */
+    /** May also change configuration, keys and leases. */
     PUBLISHER,
     /** May do everything. */
     ADMIN,
     /** May do only what its token's grants on files and raw keys allow. */
     SCOPED,
-    /** Sees what the server measures of itself, and no data. */
+    /** May read the server's own metrics, but no data. */
     MONITOR;
 
     public boolean allows(Permission permission) {
@@ -27,12 +27,12 @@ public enum Role {
         };
     }
 
-    /** The lower-case word of the API. */
+    /** Returns the lower-case name that the API uses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The role of a word of the API; fails with {@code INVALID_ARGUMENT}. */
+    /** Parses the API name of a role. Fails with {@code INVALID_ARGUMENT}. */
     public static Role parse(String word) {
         for (Role role : values()) if (role.word().equals(word)) return role;
         throw new AttuneException(

@@ -4,35 +4,38 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Locale;
 
-/** What may be done to files. Every verb but {@link #READ_SECRET} and {@link #REPORT} includes seeing them. */
+/** An action on files. Every verb except {@link #READ_SECRET} and {@link #REPORT} includes {@link #READ}. */
 public enum Verb {
-    /** See texts, keys, history and who is connected; secret values are masked. */
+    /** Read content, keys, history and the connected instances. Secret values are masked. */
     READ,
-    /** See secret values in the clear, as instances need them. */
+    /** Read secret values in plaintext, as instances must. */
     READ_SECRET,
-    /** Send what instances measure and log: such signals may move values. */
+    /** Report the metrics and logs of instances. These can cause config values to change. */
     REPORT,
     /** Write drafts of changes. */
     EDIT,
-    /** Make releases. */
+    /** Publish releases. */
     RELEASE,
     /** Approve or reject the changes of others. */
     APPROVE,
-    /** Return to earlier releases. */
+    /** Roll back to earlier releases. */
     ROLLBACK,
-    /** Everything but {@link #EMERGENCY}, and the rules of an environment. */
+    /** Every verb except {@link #EMERGENCY} and {@link #OBSERVE}, plus changing the rules of an environment. */
     ADMIN,
-    /** Release past approvals and freezes. Only the administrator role has it without a grant; {@link #ADMIN} does not include it. */
+    /**
+     * Bypass approvals and freeze windows. Only the administrator role has this verb without a grant; {@link #ADMIN}
+     * does not include it.
+     */
     EMERGENCY,
     /** Like {@link #READ}, but an instance with this verb only observes: it has no vote. No other verb and no role includes it. */
     OBSERVE;
 
-    /** The word of the API. */
+    /** Returns the name that the API uses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The verb of a word of the API; fails with {@code INVALID_ARGUMENT}. */
+    /** Parses the API name of a verb. Fails with {@code INVALID_ARGUMENT}. */
     public static Verb parse(String word) {
         for (Verb verb : values()) if (verb.word().equals(word)) return verb;
         throw new AttuneException(

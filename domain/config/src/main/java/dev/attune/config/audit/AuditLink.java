@@ -8,17 +8,17 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 
 /**
- * An audit record at its place in the chain: altering, removing or moving one breaks every hash after it.
+ * An audit record in the hash chain. Altering, removing or moving a link invalidates every later hash.
  *
  * @param number 1, 2, 3 … without gaps
- * @param revision the store's revision of the change it tells of
- * @param previous hash of the link before, empty for the first
- * @param hash over the number, the revision, {@code previous} and the record
+ * @param revision the store revision of the recorded change
+ * @param previous the hash of the previous link; empty for the first
+ * @param hash the hash of the number, the revision, {@code previous} and the record
  */
 public record AuditLink(long number, long revision, String previous, String hash, AuditRecord record) {
     private static final String LOG = "audit/log/";
 
-    /** The link after one with the hash {@code previous}. */
+    /** Creates the link that follows the link with the hash {@code previous}. */
     public static AuditLink after(String previous, long number, long revision, AuditRecord record) {
         return new AuditLink(number, revision, previous, hash(previous, number, revision, record), record);
     }
@@ -28,12 +28,12 @@ public record AuditLink(long number, long revision, String previous, String hash
         return Digests.sha256(head.concat(record.encode()));
     }
 
-    /** Whether it is what {@link #after} made of the same parts. */
+    /** Returns whether the hash matches the other fields. */
     public boolean intact() {
         return hash.equals(hash(previous, number, revision, record));
     }
 
-    /** Where it lies. */
+    /** Returns the store key. */
     public Bytes key() {
         return key(number);
     }
@@ -42,7 +42,7 @@ public record AuditLink(long number, long revision, String previous, String hash
         return SystemKeys.of(LOG + Digits.padded(number, 19));
     }
 
-    /** Links with {@code from <= number < to}. */
+    /** Returns the key range of the links with {@code from <= number < to}. */
     public static KeyRange range(long from, long to) {
         return new KeyRange(key(from), key(to));
     }
@@ -56,21 +56,23 @@ public record AuditLink(long number, long revision, String previous, String hash
     }
 
     /**
-     * Where the chain ends.
+     * The end of the chain.
      *
-     * @param number of the last link, 0 for none
-     * @param hash of the last link, empty for none
+     * @param number the number of the last link; 0 for none
+     * @param hash the hash of the last link; empty for none
      */
     public record Head(long number, String hash) {
-        /** Of an empty chain. */
+        /** The head of an empty chain. */
         public static final Head EMPTY = new Head(0, "");
 
-        /** Where it lies. */
+        /** Returns the store key. */
         public static Bytes key() {
             return SystemKeys.of("audit/head");
         }
 
-        /** Where the last link lies that was removed for its age; the chain that is left begins behind it. */
+        /**
+         * Returns the store key that records the last link removed by retention. The remaining chain starts after it.
+         */
         public static Bytes removedKey() {
             return SystemKeys.of("audit/removed");
         }

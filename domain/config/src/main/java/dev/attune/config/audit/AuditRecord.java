@@ -7,32 +7,32 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 
 /**
- * Who changed what and when. Written in the transaction that makes the change, so neither exists without the other;
- * then given its place in the chain.
+ * Records who changed what, and when. It is written in the same transaction as the change, so neither exists without
+ * the other, and is appended to the hash chain later.
  *
- * @param id unique; begins with the time, so that records waiting for their place lie in order
- * @param timeMillis by the serving node's clock, in milliseconds since 1970
- * @param who name of the principal
- * @param action what was done, for instance {@code file.publish}
- * @param target what it was done to, for instance a file's address
- * @param detail in a few words; never a value
+ * @param id unique; starts with the time, so that pending records sort chronologically
+ * @param timeMillis epoch milliseconds, by the clock of the serving node
+ * @param who the name of the principal
+ * @param action the operation, for example {@code file.publish}
+ * @param target the object of the operation, for example a file's address
+ * @param detail a short description; never a config value
  */
 public record AuditRecord(String id, long timeMillis, String who, String action, String target, String detail) {
     private static final String WAITING = "audit/waiting/";
 
-    /** A record; {@code unique} makes its id unlike any other of the same millisecond. */
+    /** Creates a record. {@code unique} distinguishes its id from others of the same millisecond. */
     public static AuditRecord of(
             long timeMillis, String unique, String who, String action, String target, String detail) {
         String id = Digits.padded(timeMillis, 15) + "-" + unique;
         return new AuditRecord(id, timeMillis, who, action, target, detail);
     }
 
-    /** Records that have no place in the chain yet. */
+    /** Returns the key range of the records that are not in the chain yet. */
     public static KeyRange waiting() {
         return KeyRange.prefix(SystemKeys.of(WAITING));
     }
 
-    /** Where it waits. */
+    /** Returns the store key of this record until it is appended to the chain. */
     public Bytes waitingKey() {
         return SystemKeys.of(WAITING + id);
     }

@@ -7,17 +7,17 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.SystemKeys;
 
 /**
- * What is recorded besides what always is, and how much of it is kept.
+ * The optional audit events, and the retention of the audit log.
  *
- * @param keys whether each change of raw keys and leases leaves a record too, which makes it about twice the work
- * @param keepRecords how many of the newest records are kept; 0 for all
+ * @param keys whether changes of raw keys and leases are recorded too, which roughly doubles their cost
+ * @param keepRecords the number of newest records to retain; 0 for all
  * @param secretReads whether secrets that callers get in plaintext are recorded
  */
 public record AuditSettings(boolean keys, long keepRecords, boolean secretReads) {
-    /** Bounds the records of raw keys, which programs change without end, unless another bound is set. */
+    /** The default retention when raw keys are recorded, because applications change them constantly. */
     public static final long KEEP_WITH_KEYS = 1_000_000;
 
-    /** Before anybody said otherwise: raw keys and leases are not recorded, and what people did is kept for ever. */
+    /** The defaults: raw keys, leases and secret reads are not recorded, and all records are retained. */
     public static final AuditSettings DEFAULT = new AuditSettings(false, 0, false);
 
     public AuditSettings {
@@ -26,7 +26,7 @@ public record AuditSettings(boolean keys, long keepRecords, boolean secretReads)
                     ErrorCode.INVALID_ARGUMENT, "keepRecords: " + keepRecords + " (expected: >= 1, or 0 for all)");
     }
 
-    /** Where they lie. */
+    /** Returns the store key. */
     public static Bytes key() {
         return SystemKeys.of("audit/settings");
     }

@@ -12,19 +12,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A set of edits over several files of one environment.
+ * A change request: a set of edits to files of one environment.
  *
  * @param id unique in the environment
- * @param state where it is
- * @param author who wrote it
- * @param message why, in the author's words
- * @param createdMillis when, in milliseconds since 1970
- * @param edits what it does, without the texts
- * @param approvers who approved it, once each
- * @param dueMillis when it is to be released, in milliseconds since 1970; 0 when nothing is planned
- * @param note why it was rejected, or what kept a planned release from happening; empty otherwise
- * @param results what was released, in the order of the edits; empty before
- * @param coauthors who wrote what a promotion copies; empty for other changes
+ * @param message the author's reason
+ * @param createdMillis the creation time, in epoch milliseconds
+ * @param edits the edits, without their content
+ * @param approvers the names of the approvers, without duplicates
+ * @param dueMillis the scheduled release time, in epoch milliseconds; 0 if it is not scheduled
+ * @param note why it was rejected, why a scheduled release failed, or the state of its rollout; otherwise empty
+ * @param results the releases, in the order of the edits; empty until the change is released
+ * @param coauthors the authors of the releases that a promotion copies; empty for other changes
  */
 public record Change(
         String id,
@@ -38,20 +36,20 @@ public record Change(
         String note,
         List<Result> results,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> coauthors) {
-    /** Most files of one change. */
+    /** The maximum number of files in a change. */
     public static final int FILES_MAX = 10_000;
 
-    /** Largest sum of its texts, in bytes: with what is written beside them they fit into one transaction. */
+    /** The maximum total size of the contents, in bytes. It lets them fit into one transaction with their metadata. */
     public static final int BYTES_MAX = 6 << 20;
 
     private static final String FOLDER = "change/";
     private static final String TEXTS = "change-text/";
 
     /**
-     * What became of one edit.
+     * The result of one edit.
      *
-     * @param before the release that was current, 0 for none
-     * @param after the release that is current since, 0 when the file was deleted
+     * @param before the previously current release; 0 for none
+     * @param after the new current release; 0 if the file was deleted
      */
     public record Result(long before, long after) {}
 
@@ -89,28 +87,28 @@ public record Change(
                 .anyMatch(each -> CallerNames.isSame(each, who));
     }
 
-    /** Where it lies. */
+    /** Returns the store key of a change. */
     public static Bytes key(String environment, String id) {
         return SystemKeys.of(FOLDER + Names.require("environment", environment) + "/" + Names.require("change", id));
     }
 
-    /** Those of an environment. */
+    /** Returns the key range of an environment's changes. */
     public static KeyRange all(String environment) {
         return KeyRange.prefix(SystemKeys.of(FOLDER + Names.require("environment", environment) + "/"));
     }
 
-    /** Those of every environment. */
+    /** Returns the key range of all changes. */
     public static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of(FOLDER));
     }
 
-    /** The environment that a key is about. */
+    /** Returns the environment in the store key of a change. */
     public static String environmentOf(Bytes key) {
         String[] parts = key.toUtf8().split("/", -1);
         return parts[1];
     }
 
-    /** Where the text of an edit lies. */
+    /** Returns the store key of an edit's content. */
     public static Bytes textKey(String environment, String id, int edit) {
         return SystemKeys.of(TEXTS + environment + "/" + id + "/" + edit);
     }
@@ -132,7 +130,7 @@ public record Change(
         return edits.stream().anyMatch(each -> each.canary() != null);
     }
 
-    /** One file of a change in this environment. */
+    /** Returns the address of the file that an edit changes. */
     public Coordinate file(String environment, ChangeEdit edit) {
         return new Coordinate(environment, edit.application(), edit.cluster(), edit.file());
     }

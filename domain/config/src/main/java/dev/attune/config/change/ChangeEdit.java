@@ -5,10 +5,10 @@ import dev.attune.model.config.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a change does to one file; the text lies apart.
+ * The edit of one file in a change. Its content is stored separately.
  *
- * @param delete whether the file goes away
- * @param base the release that the edit was made on, 0 for a new file; the change is refused when another is current
+ * @param delete whether the file is deleted
+ * @param base the release that the edit is based on, or 0 for a new file; the change is refused if another is current
  * @param settings null if the settings stay as they are
  * @param canary null if the content is for all instances
  */

@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The steps of a change: {@code DRAFT → REVIEW → APPROVED → RELEASED}, or {@code REJECTED} from anywhere before. On its
- * way by a rollout it is {@code RELEASING}, and {@code APPROVED} again when the rollout does not commit. Each step returns the change after it, or fails with what is expected instead.
+ * The state machine of a change: {@code DRAFT → REVIEW → APPROVED → RELEASED}, or {@code REJECTED} from any of the
+ * first three. During a rollout the change is {@code RELEASING}, and it returns to {@code APPROVED} if the rollout does
+ * not commit. Each transition returns the new change, or fails with a message that names the required state.
  */
 public final class ChangeFlow {
-    // Part of the stored format: the start of the note is all that tells such a change from one that was never
-    // released.
+    // Part of the stored format: only this prefix distinguishes a change whose rollout failed from one never released.
     private static final String ROLLOUT_NOTE = "rollout ";
 
     private final EnvironmentSettings rules;
@@ -31,7 +31,7 @@ public final class ChangeFlow {
         return change.in(next, List.of(), 0, "");
     }
 
-    /** Approves; the author's approval does not count where the environment asks for others. */
+    /** Adds an approval. If the environment requires approvals, the author may not approve. */
     public Change approve(Change change, String who) {
         require(change, "approved", Set.of(ChangeState.REVIEW));
         if (rules.approvals() > 0 && CallerNames.isSame(who, change.author()))
@@ -45,36 +45,35 @@ public final class ChangeFlow {
         return change.in(enough ? ChangeState.APPROVED : ChangeState.REVIEW, approvers, 0, "");
     }
 
-    /** Gives it up. */
     public Change reject(Change change, String why) {
         require(change, "rejected", Set.of(ChangeState.DRAFT, ChangeState.REVIEW, ChangeState.APPROVED));
         return change.in(ChangeState.REJECTED, change.approvers(), 0, why);
     }
 
-    /** Takes it back to be written again; approvals are lost, because what was approved may change. */
+    /** Returns the change to the draft state. Its approvals are discarded, because the content may change. */
     public Change reopen(Change change) {
         require(change, "reopened", Set.of(ChangeState.REVIEW, ChangeState.APPROVED));
         return change.in(ChangeState.DRAFT, List.of(), 0, "");
     }
 
-    /** Returns when its edits may be replaced. */
+    /** Checks that the edits may still be replaced. */
     public void requireOpen(Change change) {
         require(change, "edited", Set.of(ChangeState.DRAFT));
     }
 
-    /** Plans its release, or with 0 plans none. */
+    /** Schedules the release, or cancels the schedule if {@code dueMillis} is 0. */
     public Change schedule(Change change, long dueMillis) {
         require(change, "scheduled", Set.of(ChangeState.APPROVED));
         requireApproved(change);
         return change.in(ChangeState.APPROVED, change.approvers(), dueMillis, "");
     }
 
-    /** A planned release that could not be made: it stays approved and says why. */
+    /** Records why a scheduled release failed, and cancels the schedule. The change stays approved. */
     public Change missed(Change change, String why) {
         return change.in(change.state(), change.approvers(), 0, why);
     }
 
-    /** Returns when it may be released now. */
+    /** Checks that the change may be released now. */
     public void requireReleasable(Change change, long nowMillis) {
         require(change, "released", Set.of(ChangeState.APPROVED));
         requireApproved(change);
@@ -87,7 +86,7 @@ public final class ChangeFlow {
         return change.in(ChangeState.APPROVED, change.approvers(), change.dueMillis(), "");
     }
 
-    // The environment may have asked for more since it was approved.
+    // The environment may require more approvals than when the change was approved.
     private void requireApproved(Change change) {
         if (change.approvers().size() < rules.approvals())
             throw new AttuneException(
@@ -96,13 +95,13 @@ public final class ChangeFlow {
                             + "; reopen and submit it again)");
     }
 
-    /** A rollout begins to bring it. */
+    /** Marks the change as being released by a rollout. */
     public Change releasing(Change change, long rollout, long nowMillis) {
         requireReleasable(change, nowMillis);
         return change.in(ChangeState.RELEASING, change.approvers(), 0, "released by rollout " + rollout);
     }
 
-    /** The rollout that was to bring it did not; {@code why} says which and what happened. */
+    /** Returns the change to the approved state after its rollout did not commit. The note records the outcome. */
     public static Change returnedByRollout(Change change, long rollout, String outcome) {
         String why = ROLLOUT_NOTE + rollout + " " + outcome;
         require(change, "given back", Set.of(ChangeState.RELEASING));
@@ -115,7 +114,7 @@ public final class ChangeFlow {
                 .in(ChangeState.RELEASING, change.approvers(), 0, "released by rollout " + rollout);
     }
 
-    /** The change once it was released. */
+    /** Returns the change in the released state. */
     public static Change released(Change change, List<Change.Result> results) {
         return new Change(
                 change.id(),
@@ -131,7 +130,7 @@ public final class ChangeFlow {
                 change.coauthors());
     }
 
-    /** Returns when it may be rolled back. */
+    /** Checks that the change may be rolled back. */
     public void requireReleased(Change change) {
         require(change, "rolled back", Set.of(ChangeState.RELEASED));
     }

@@ -12,9 +12,9 @@ public enum ChangeState {
     APPROVED,
     /** Every edit is a release, made in one transaction. */
     RELEASED,
-    /** Given up. */
+    /** Rejected or withdrawn. */
     REJECTED,
-    /** A rollout brings it: it is released when that commits, and approved as before when it does not. */
+    /** A rollout is in progress. The change becomes released if it commits, and approved again otherwise. */
     RELEASING;
 
     /** Returns the state in words, for messages. */

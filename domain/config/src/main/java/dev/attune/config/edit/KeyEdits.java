@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * This class selects the document, and {@link DocumentEditor} makes and verifies the edit.
  */
 public final class KeyEdits {
-    /** Each edit parses the file again. A request may have so many edits times bytes of content. */
+    /** Each edit parses the file again, so this limits a request's number of edits times the content size. */
     private static final long WORK_BYTES_MAX = 16 << 20;
 
     private KeyEdits() {}

@@ -10,7 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Properties: the last line of a key counts, so that is the one changed; removal takes all of them. */
+/**
+ * Edits properties files. The last line with a key takes effect, so that line is changed; a removal deletes them all.
+ */
 final class PropertiesEditor extends KeyEditor {
 
     private static final Pattern PLAIN_KEY = Pattern.compile(" *+([\\w.\\[\\]-]++)[=: \\n]");
@@ -108,7 +110,7 @@ final class PropertiesEditor extends KeyEditor {
             case '\f' -> "\\f";
             case ' ' -> isKey || i == 0 ? "\\ " : null;
             case '=', ':', '#', '!' -> isKey ? "\\" + c : null;
-            // As they are, these would pass for signs of another encoding.
+            // Unescaped, these could be mistaken for UTF-16 or a byte order mark.
             case '\0' -> "\\u0000";
             case '\uFEFF' -> "\\uFEFF";
             default -> null;

@@ -4,28 +4,28 @@ package dev.attune.config.edit;
 final class Splice {
     private Splice() {}
 
-    /** The text with {@code [from, to)} replaced. */
+    /** Returns the text with {@code [from, to)} replaced. */
     static String replace(String text, int from, int to, String by) {
         return text.substring(0, from) + by + text.substring(to);
     }
 
-    /** Where the line of {@code at} begins. */
+    /** Returns the start of the line that contains {@code at}. */
     static int lineStart(String text, int at) {
         return text.lastIndexOf('\n', at - 1) + 1;
     }
 
-    /** Behind the line feed of the line of {@code at}, or the text's end. */
+    /** Returns the offset after the line feed of the line that contains {@code at}, or the end of the text. */
     static int lineEnd(String text, int at) {
         int feed = text.indexOf('\n', at);
         return feed < 0 ? text.length() : feed + 1;
     }
 
-    /** The text with a line feed at its end, unless it is empty. */
+    /** Returns the text with a trailing line feed, unless it is empty. */
     static String closed(String text) {
         return text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
     }
 
-    /** The blanks that the line of {@code at} begins with. */
+    /** Returns the indentation of the line that contains {@code at}. */
     static String indent(String text, int at) {
         int start = lineStart(text, at);
         return text.substring(start, skipBlanks(text, start));

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A file's text, read once for all who check something of it. Used by one thread at a time. */
+/** The parsed content of a file, which all checks share so that it is parsed only once. Not thread-safe. */
 public final class Document {
     // The decoded text, and the copies that a parser makes of it.
     private static final long TEXT_WEIGHT = 6;
@@ -122,10 +122,10 @@ public final class Document {
     }
 
     /**
-     * Reads a text that is to be stored, whose name gives the format.
+     * Parses new content in the format that the file name selects.
      *
-     * @throws InvalidDocumentException with the place, as {@link Documents#keys} does, and also for keys that
-     *     lack the space after their colon
+     * @throws InvalidDocumentException as {@link Documents#keys} does, and also for a key without a space after its
+     *     colon
      */
     public static Document read(String file, Bytes bytes) {
         return read(file, Format.of(file), bytes, ParseLimits.DEFAULT);
@@ -146,7 +146,7 @@ public final class Document {
     }
 
     /**
-     * Reads a text that was stored, perhaps under fewer rules.
+     * Parses stored content, which may have been accepted under less strict rules.
      *
      * @throws InvalidDocumentException as {@link Documents#keys} does
      */
@@ -227,12 +227,12 @@ public final class Document {
         return repeatsKeys;
     }
 
-    /** Its name. */
+    /** Returns the file name. */
     public String file() {
         return file;
     }
 
-    /** As it was written. */
+    /** Returns the content, byte for byte as it was written. */
     public Bytes bytes() {
         return bytes;
     }
@@ -242,7 +242,7 @@ public final class Document {
         return text;
     }
 
-    /** The documents that {@code ---} parts the file into, those without keys left out; none when it is plain text. */
+    /** Returns the documents that {@code ---} separates, except those without keys; none for plain text. */
     public List<Part> documents() {
         return parts;
     }
@@ -254,14 +254,14 @@ public final class Document {
     }
 
     /**
-     * What a reader without profiles gets, flattened and in order: later documents over earlier ones, those for other
-     * profiles left out. Null when the format has no keys.
+     * Returns the flattened keys that a reader without profiles gets, in order. Later documents override earlier ones,
+     * and profile-specific documents are omitted. Null if the format has no keys.
      */
     public @Nullable Map<String, String> keys() {
         return keys;
     }
 
-    /** The keys as the first format read them, to which nothing parted a file. */
+    /** Returns the keys as the first release format read them, when files were not split into documents. */
     public @Nullable Map<String, String> undivided() {
         if (keys == null || parts.size() == 1) return keys;
         Map<String, String> all = new LinkedHashMap<>();
@@ -269,19 +269,19 @@ public final class Document {
         return all;
     }
 
-    /** The values of all documents, also of those for certain profiles. */
+    /** Returns the values of all documents, including the profile-specific ones. */
     public List<String> values() {
         return parts.stream().flatMap(each -> each.keys().values().stream()).toList();
     }
 
-    /** The same as a JSON tree; only for formats that have keys. */
+    /** Returns the content as a JSON tree, the first of {@link #trees}. Only for formats that have keys. */
     public JsonNode tree() {
         return trees().values().iterator().next();
     }
 
     /**
-     * The trees that readers get, by who they are: those without profiles, then those of each document that is not for
-     * all, laid over it. A single document has no such name.
+     * Returns a tree for each kind of reader, keyed by a label: first for readers without profiles, then for each
+     * profile, whose documents override the common ones. The label is empty if the file has only one document.
      */
     public Map<String, JsonNode> trees() {
         Map<String, JsonNode> made = trees;

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads files: checks them and finds their keys. Work and memory are bounded for any input by {@link FlatKeys} and
- * by the bounds given to each parser.
+ * Validates files and extracts their keys. {@link FlatKeys} and the limits of each parser bound the time and memory for
+ * any input.
  */
 public final class Documents {
     /** How deep maps and lists may nest. */
@@ -22,12 +22,12 @@ public final class Documents {
     private Documents() {}
 
     /**
-     * The keys of a file that was stored, as {@link Document#keys} tells them: flattened ({@code a.b}, {@code a[0].c})
-     * and in document order; null when its format has none. Empty lists and null have the empty value, an empty map has
+     * Returns the keys of a stored file as {@link Document#keys} does: flattened ({@code a.b}, {@code a[0].c}) and in
+     * document order; null if the format has no keys. An empty list and null have the empty value, and an empty map has
      * no key.
      *
-     * @throws InvalidDocumentException when the text is in no known encoding, not valid in its format, repeats a key or
-     *     is out of bounds
+     * @throws InvalidDocumentException if the content has an unknown encoding or invalid syntax, repeats a key, or
+     *     exceeds a limit
      */
     public static @Nullable Map<String, String> keys(String file, Bytes bytes) {
         return Document.stored(file, bytes, ParseLimits.DEFAULT).keys();
@@ -44,7 +44,7 @@ public final class Documents {
     }
 
     /**
-     * A file that has keys as a JSON tree.
+     * Returns a file that has keys as a JSON tree.
      *
      * @throws InvalidDocumentException as {@link #keys} does
      */
@@ -58,16 +58,16 @@ public final class Documents {
     }
 
     /**
-     * The text of a file, without a byte order mark.
+     * Returns the text of a file, without a byte order mark.
      *
-     * @throws InvalidDocumentException when its encoding is none that {@link TextFile} reads
+     * @throws InvalidDocumentException if {@link TextFile} does not support its encoding
      */
     public static String decode(Bytes bytes) {
         return read(bytes).text();
     }
 
     /**
-     * The same, with what is needed to write a changed text back.
+     * Decodes a file and retains its encoding, so that a changed text can be written back.
      *
      * @throws InvalidDocumentException as {@link #decode} does
      */

@@ -21,7 +21,7 @@ final class FlatKeys {
     private static final Comparator<TextPosition> POSITIONS =
             Comparator.comparingInt(TextPosition::line).thenComparingInt(TextPosition::column);
 
-    /** What all documents of a file hold together. */
+    /** The total size of all documents of a file. */
     static final class Size {
         private int keys;
         private long keyCharacters;
@@ -116,7 +116,7 @@ final class FlatKeys {
             throw place.invalid("keys: more than " + KEY_CHARACTERS_MAX + " characters in one file");
     }
 
-    /** The path of {@code name} below {@code parent}; a name that begins with a bracket takes no dot, as in Spring. */
+    /** Returns the key of {@code name} below {@code parent}. As in Spring, no dot precedes a name in brackets. */
     static String child(String parent, String name, TextPosition place) {
         if (parent.length() + name.length() > KEY_LENGTH_MAX)
             throw place.invalid("key: more than " + KEY_LENGTH_MAX + " characters");

@@ -3,15 +3,17 @@ package dev.attune.config.format;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 
-/** A text is not valid in its format, or exceeds a bound; says where. Repeating it unchanged fails again. */
+/** Thrown when content has invalid syntax or exceeds a limit. It gives the position. An unchanged retry fails again. */
 public final class InvalidDocumentException extends AttuneException {
     private final int line;
     private final int column;
     private final String problem;
 
     /**
-     * @param line 1-based; 0 when the problem has no place
-     * @param column 1-based, in characters; 0 when the problem has no place
+     * Creates an exception.
+     *
+     * @param line 1-based; 0 if the problem has no position
+     * @param column 1-based, in characters; 0 if the problem has no position
      */
     public InvalidDocumentException(int line, int column, String problem) {
         super(ErrorCode.INVALID_ARGUMENT, line > 0 ? "line " + line + ", column " + column + ": " + problem : problem);
@@ -20,17 +22,17 @@ public final class InvalidDocumentException extends AttuneException {
         this.problem = problem;
     }
 
-    /** The same failure with more about its cause. */
+    /** Returns a copy with further detail appended to the message. */
     public InvalidDocumentException and(String more) {
         return new InvalidDocumentException(line, column, problem + "; " + more);
     }
 
-    /** 1-based; 0 when the problem has no place. */
+    /** Returns the 1-based line, or 0 if the problem has no position. */
     public int line() {
         return line;
     }
 
-    /** 1-based, in characters; 0 when the problem has no place. */
+    /** Returns the 1-based column in characters, or 0 if the problem has no position. */
     public int column() {
         return column;
     }

@@ -50,7 +50,7 @@ final class JsonDocument {
         try {
             value(parser, first, "", keys);
         } catch (StreamConstraintsException e) {
-            // It does not know where it is, and names its own settings after the comma.
+            // This exception has no position, and its message names Jackson's settings after the comma.
             String message = firstLine(e.getOriginalMessage());
             int own = message.indexOf(", from ");
             throw place(parser).invalid(own < 0 ? message : message.substring(0, own) + ")");
@@ -117,7 +117,7 @@ final class JsonDocument {
     static String firstLine(String message) {
         int end = message.indexOf('\n');
         String first = end < 0 ? message : message.substring(0, end);
-        // Nobody who writes a file can set options of its parser.
+        // Removes advice about parser options, which the author of a file cannot set.
         return first.replaceFirst(": enable `[^`]*` to allow", "")
                 .replaceFirst(" \\(code \\d+[^)]*\\)", "")
                 .replaceFirst(" \\(not recognized as one since .*", "");

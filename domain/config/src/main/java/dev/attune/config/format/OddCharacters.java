@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names characters that look like others or like nothing, where a line that has one could not be read. */
+/** Points out invisible and look-alike characters in a line that failed to parse. */
 final class OddCharacters {
     private static final Pattern LINE = Pattern.compile("(\\V*+)\\R?");
     private static final Map<Character, String> NAMES = Map.of(
@@ -20,7 +20,10 @@ final class OddCharacters {
 
     private OddCharacters() {}
 
-    /** The failure, with the first of them in its line, or else in the line before: YAML notices a missing space one line late. */
+    /**
+     * Adds the first such character of the failing line to the error. Falls back to the previous line, because YAML
+     * detects a missing space one line late.
+     */
     static InvalidDocumentException named(InvalidDocumentException failure, String text) {
         if (failure.line() == 0) return failure;
         int before = failure.line() - 1;

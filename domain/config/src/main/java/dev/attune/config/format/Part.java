@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One of the documents that {@code ---} parts a file into; most files are a single one.
+ * One of the documents that {@code ---} separates in a file. Most files have only one.
  *
- * @param keys its keys, those of its condition too
- * @param start where its text begins in the file's
- * @param end behind its last character
+ * @param keys the keys, including those of the activation condition
+ * @param start the offset of the document in the file's text
+ * @param end the offset after its last character
  */
 public record Part(Map<String, String> keys, int start, int end) {
     private static final String ACTIVATE = "spring.config.activate.";
@@ -23,7 +23,7 @@ public record Part(Map<String, String> keys, int start, int end) {
         keys = Collections.unmodifiableMap(new LinkedHashMap<>(keys));
     }
 
-    /** The profiles that it is for, as {@code spring.config.activate.on-profile} says; empty when it is for all. */
+    /** Returns the value of {@code spring.config.activate.on-profile}; empty if the document is for all profiles. */
     public String profiles() {
         String one = keys.get(PROFILES);
         if (one != null) return one;
@@ -53,10 +53,10 @@ public record Part(Map<String, String> keys, int start, int end) {
     }
 
     /**
-     * Whether it counts for a program with these active profiles, on no cloud platform that Spring knows. Without any,
-     * the profile {@code default} is active.
+     * Returns whether this document applies to an application with these active profiles, on no cloud platform that
+     * Spring knows. If the set is empty, the profile {@code default} is active.
      *
-     * @throws IllegalArgumentException when its condition is malformed
+     * @throws IllegalArgumentException if the condition is malformed
      */
     public boolean isFor(Set<String> active) {
         String platform = keys.getOrDefault(PLATFORM, "");
@@ -66,7 +66,9 @@ public record Part(Map<String, String> keys, int start, int end) {
                 || ProfileExpression.holds(expressions, active.isEmpty() ? Set.of("default") : active);
     }
 
-    /** The same for a program without profiles; a malformed condition holds for nobody. */
+    /**
+     * Returns whether this document applies to an application without profiles; false if the condition is malformed.
+     */
     public boolean isForAll() {
         try {
             return isFor(Set.of());
@@ -76,8 +78,8 @@ public record Part(Map<String, String> keys, int start, int end) {
     }
 
     /**
-     * What a reader without profiles gets of these documents: later ones laid over earlier ones. A single one is given
-     * whole, with its condition, which readers that know profiles then ask.
+     * Returns the keys that a reader without profiles gets. Later documents override earlier ones. A single document is
+     * returned whole, including its condition, which profile-aware readers evaluate themselves.
      */
     static Map<String, String> merged(List<Part> parts) {
         if (parts.size() == 1) return parts.get(0).keys;
@@ -85,7 +87,7 @@ public record Part(Map<String, String> keys, int start, int end) {
         for (int i = parts.size() - 1; i >= 0; i--) {
             if (!parts.get(i).isForAll()) continue;
             Map<String, String> keys = new LinkedHashMap<>(parts.get(i).keys);
-            // A condition is one of its document, not of what they give together.
+            // A condition belongs to its own document, not to the merged result.
             keys.keySet().removeIf(key -> key.startsWith(ACTIVATE));
             merged.add(keys);
         }

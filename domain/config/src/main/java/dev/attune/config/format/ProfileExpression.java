@@ -4,13 +4,13 @@ import java.util.Set;
 import java.util.StringTokenizer;
 
 /**
- * A condition on profiles: {@code prod}, {@code !prod}, {@code a & b}, {@code a | b}, parentheses. As lenient as
- * Spring: what stands side by side without a sign is an alternative, and a parenthesis may stay open.
+ * Evaluates a profile expression: {@code prod}, {@code !prod}, {@code a & b}, {@code a | b} and parentheses. It is as
+ * lenient as Spring: adjacent operands without an operator are alternatives, and a parenthesis may stay unclosed.
  */
 final class ProfileExpression {
     private static final int LENGTH_MAX = 1024;
 
-    /** What the part that is read now stands behind. */
+    /** The token that precedes the subexpression being parsed. */
     private enum Behind {
         NOTHING,
         PARENTHESIS,
@@ -26,9 +26,9 @@ final class ProfileExpression {
     }
 
     /**
-     * Whether one of the expressions, which commas part, holds for these profiles.
+     * Returns whether any of the comma-separated expressions matches these profiles.
      *
-     * @throws IllegalArgumentException when one is malformed
+     * @throws IllegalArgumentException if an expression is malformed
      */
     static boolean holds(String expressions, Set<String> profiles) {
         if (expressions.length() > LENGTH_MAX)
@@ -46,7 +46,7 @@ final class ProfileExpression {
             String token = tokens.nextToken().strip();
             switch (token) {
                 case "" -> {
-                    // Blanks mean nothing.
+                    // White space is ignored.
                 }
                 case "&", "|" -> operands.joinedBy(token);
                 case "!" -> operands.add(!part(Behind.NEGATION));
@@ -66,7 +66,7 @@ final class ProfileExpression {
         return operands.together();
     }
 
-    /** Values that one sign joins. */
+    /** The operands of one operator. */
     private static final class Operands {
         private String sign = "";
         private boolean any;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * Properties as the JDK reads them: of a repeated key the last value counts, at the place of the first. A line {@code
- * #---} or {@code !---} parts documents by Spring's rules: no comment may stand right before or right behind it.
+ * Parses properties as the JDK does: a repeated key has its last value, at the position of its first occurrence. As in
+ * Spring, a line {@code #---} or {@code !---} separates documents, unless a comment directly precedes or follows it.
  */
 final class PropertiesDocument {
     private static final TextPosition NOWHERE = new TextPosition(0, 0);
@@ -18,7 +18,7 @@ final class PropertiesDocument {
     private int start;
     private boolean hasKeys;
     private char lastComment;
-    // Spring miscounts the columns behind a parting line with blanks at its end, and takes the next one for a comment.
+    // After a separator with trailing blanks, Spring miscounts columns and treats the next separator as a comment.
     private boolean miscounted;
 
     private PropertiesDocument(String text) {
@@ -53,7 +53,7 @@ final class PropertiesDocument {
         }
     }
 
-    /** Where the documents lie that have keys. */
+    /** Returns the start and end offsets of the documents that have keys. */
     private List<int[]> sections() {
         if (text.indexOf("---") < 0) return List.of(new int[] {0, text.length()});
         for (int at = 0; at < text.length(); ) {
@@ -99,7 +99,7 @@ final class PropertiesDocument {
         miscounted = false;
         lastComment = sign;
         if (!hasKeys && !sections.isEmpty()) {
-            // A comment where the new document would begin: it goes on with the last one.
+            // A comment directly after a separator cancels it, so the previous document continues.
             start = sections.remove(sections.size() - 1)[0];
             hasKeys = true;
         }
@@ -112,7 +112,7 @@ final class PropertiesDocument {
         return Math.min(text.length(), at + 1);
     }
 
-    /** Whether the line that ends there has an odd number of backslashes at its end. */
+    /** Returns whether the line ends with an odd number of backslashes, and so continues on the next line. */
     private boolean continues(int from, int end) {
         int last = end;
         while (last > from && (text.charAt(last - 1) == '\n' || text.charAt(last - 1) == '\r')) last--;
@@ -138,7 +138,7 @@ final class PropertiesDocument {
         return true;
     }
 
-    /** Hands each pair on in document order instead of keeping it. */
+    /** Forwards each entry in document order instead of storing it. */
     private static final class Ordered extends Properties {
         private static final long serialVersionUID = 1L;
 

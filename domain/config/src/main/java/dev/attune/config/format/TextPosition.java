@@ -7,7 +7,7 @@ package dev.attune.config.format;
  * @param column 1-based, in characters
  */
 public record TextPosition(int line, int column) {
-    /** The place of the character at {@code offset}. */
+    /** Returns the position of the character at {@code offset}. */
     public static TextPosition of(CharSequence text, int offset) {
         int line = 1;
         int lineStart = 0;
@@ -20,7 +20,7 @@ public record TextPosition(int line, int column) {
         return new TextPosition(line, offset - lineStart + 1);
     }
 
-    /** The failure that names this place. */
+    /** Returns an exception for a problem at this position. */
     public InvalidDocumentException invalid(String problem) {
         return new InvalidDocumentException(line, column, problem);
     }

@@ -46,7 +46,7 @@ final class TomlDocument {
         return keys.toMap();
     }
 
-    /** The same as a tree. */
+    /** Parses the text into a JSON tree. */
     static JsonNode tree(String text, ParseLimits limits) {
 
         TomlRewriter rewritten = new TomlRewriter(text);
@@ -57,7 +57,7 @@ final class TomlDocument {
         }
     }
 
-    /** Numbers without a fraction as whole ones, which the exponents of {@link TomlRewriter} hide. */
+    /** Converts numbers without a fraction to integers, undoing the exponents that {@link TomlRewriter} adds. */
     private static JsonNode whole(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.properties().forEach(each -> each.setValue(whole(each.getValue())));

@@ -28,7 +28,7 @@ public final class TomlRewriter {
     private boolean usesVersion11;
 
     TomlRewriter(String given) {
-        // The parser knows no lines that end with a carriage return alone.
+        // The parser does not accept a lone carriage return as a line ending.
         this.text = given.indexOf('\n') < 0 ? given.replace('\r', '\n') : given;
         char previous = '\n';
         for (int at = 0; at < text.length(); ) {

@@ -52,10 +52,7 @@ final class Trees {
         return object;
     }
 
-    /**
-     * What the readers of a file get, by whom it is for: those without profiles first, then those of each other
-     * document, which is laid over it.
-     */
+    /** Returns a tree for each kind of reader, as {@link Document#trees} describes. */
     static Map<String, JsonNode> all(List<Part> parts, IntFunction<JsonNode> tree, ParseLimits limits) {
         if (parts.size() == 1) return Map.of("", tree.apply(0));
         Map<String, JsonNode> all = new LinkedHashMap<>();
@@ -82,8 +79,8 @@ final class Trees {
     }
 
     /**
-     * Keys as nested objects and lists; a key that is both a value and above others stays beside them, unsplit. Only
-     * elements from 0 on without a gap are a list.
+     * Converts flattened keys to nested objects and lists. If a key's prefix already has a value, the rest of the key
+     * is not split. Elements form a list only if their indexes start at 0 and have no gap.
      */
     static JsonNode nested(Map<String, String> keys, TreeBudget budget) {
         ObjectNode root = NODES.objectNode();

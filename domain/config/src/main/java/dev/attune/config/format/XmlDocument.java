@@ -41,7 +41,7 @@ final class XmlDocument {
         return keys.toMap();
     }
 
-    /** The root element. */
+    /** Parses the text and returns the root element. */
     static Element parse(String text, ParseLimits limits) {
         try {
             return read(open(text), new TreeBudget(limits));

@@ -31,15 +31,16 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * YAML 1.1, one document or several. Only node trees are built, never an object; {@link YamlScalar} says what words
- * mean. Anchors and merge keys work within bounds of the work and memory they cause; a name that one map repeats is refused.
+ * Parses YAML 1.1 with one or more documents. It builds only node trees and never instantiates objects;
+ * {@link YamlScalar} interprets scalars. The time and memory for anchors and merge keys are limited. A duplicate key in
+ * a map is refused.
  */
 final class YamlDocument {
     private static final int CODE_POINTS_MAX = 16 << 20;
     private static final int MERGED_ENTRY_BYTES = 120;
     private static final Pattern MISTYPED_KEY = Pattern.compile("[^\\s:=：＝]++\\s*+(?:[=：＝]|:(?!//))");
 
-    // Only asked, never taught after this: safe for all threads.
+    // Never modified after construction, so it is thread-safe.
     private static final Resolver TAGS = new Resolver();
 
     private final FlatKeys keys;
@@ -48,7 +49,7 @@ final class YamlDocument {
     private final Function<ScalarNode, String> spelling;
     // Bounds the work of aliases of aliases, which FlatKeys alone would only see at the leaves.
     private int visitsLeft = 1_000_000;
-    // Where the text names what is read now, when an alias leads to another place; else null.
+    // The position to report for errors while an alias is being followed; otherwise null.
     private @Nullable TextPosition alias;
 
     private YamlDocument(FlatKeys keys, Function<ScalarNode, String> spelling, ParseLimits limits) {
@@ -58,15 +59,15 @@ final class YamlDocument {
         this.keys = keys;
     }
 
-    /** The root of one document, and where its text lies. */
+    /** The root node of one document, and its offsets in the text. */
     record Root(@Nullable Node node, int start, int end) {}
 
-    /** The documents that hold something; a single one without a node when none does. */
+    /** Returns the non-empty documents, or a single root without a node if there are none. */
     static List<Root> read(String text, ParseLimits limits) {
         LoaderOptions options = new LoaderOptions();
         options.setAllowDuplicateKeys(false);
         options.setAllowRecursiveKeys(false);
-        // What aliases cost is counted where they are followed.
+        // The cost of aliases is limited where they are followed.
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         options.setNestingDepthLimit(Documents.DEPTH_MAX);
         options.setCodePointLimit(CODE_POINTS_MAX);
@@ -105,7 +106,7 @@ final class YamlDocument {
                         .invalid("text without a key (expected: keys and values, with a space after each ':')");
     }
 
-    /** The document as a JSON tree; scalars have the type that their tag says. */
+    /** Returns the document as a JSON tree. The tag of each scalar determines its type. */
     static JsonNode tree(Root root, ParseLimits limits) {
         return root.node == null
                 ? JsonNodeFactory.instance.objectNode()
@@ -162,8 +163,7 @@ final class YamlDocument {
 
     private static List<Root> compose(String text, LoaderOptions options, ParseLimits limits) {
         try {
-            // Without the loader around it, which sets up classes and regular expressions for objects that nobody
-            // makes.
+            // Bypasses SnakeYAML's loader, which sets up classes and regular expressions for constructing objects.
             YamlStarts parser =
                     new YamlStarts(new ParserImpl(new StreamReader(new StringReader(text)), options), text, limits);
             Composer composer = new CompactComposer(parser, options);
@@ -178,7 +178,7 @@ final class YamlDocument {
             }
             return roots.isEmpty() ? List.of(new Root(null, 0, text.length())) : roots;
         } catch (IndexOutOfBoundsException | IllegalArgumentException | IllegalStateException e) {
-            // The parser trips over some malformed tags and escapes instead of naming them.
+            // The parser throws these for some malformed tags and escapes, instead of reporting a syntax error.
             throw new YAMLException("not valid YAML (a malformed tag or escape)", e);
         }
     }
@@ -211,7 +211,7 @@ final class YamlDocument {
 
     private void below(Node node, Mark holder, String path, int depth) {
         TextPosition before = alias;
-        // What lies before its own holder is there by an alias.
+        // A node that starts before its parent was reached through an alias.
         if (before == null && node.getStartMark().getIndex() < holder.getIndex()) alias = place(holder);
         node(node, path, depth + 1);
         alias = before;
@@ -221,7 +221,7 @@ final class YamlDocument {
         if (!path.isEmpty()) keys.addOrOverride(path, value, place);
     }
 
-    /** An entry with its name as written and where that stands. */
+    /** A map entry, with its name as written and the position of that name. */
     private record Entry(String name, Node node, Mark mark) {}
 
     /** Visits the mapping's own entries in order, then those merged in that it does not have. */

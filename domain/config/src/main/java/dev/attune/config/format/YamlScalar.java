@@ -11,9 +11,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * What a program gets for a plain word of YAML 1.1. Numbers that Java would not read as they are written ({@code 0755},
- * {@code 1_000}, {@code 0x1F}, {@code 1e3}) come in digits, with the value that Spring's reader gives them. Everything
- * else keeps its spelling, {@code NO} and {@code 1.10} too.
+ * Converts plain YAML 1.1 scalars to the values that applications get. Numbers that Java would not read as they are
+ * written ({@code 0755}, {@code 1_000}, {@code 0x1F}, {@code 1e3}) become decimal, with the value that Spring's loader
+ * gives them. Everything else keeps its spelling, including {@code NO} and {@code 1.10}.
  */
 public final class YamlScalar {
     private static final int DIGITS_MAX = 1000;
@@ -33,7 +33,7 @@ public final class YamlScalar {
             String digits = value.replace("_", "");
             return tag.equals(Tag.INT) ? whole(digits).toString() : fraction(value, digits);
         } catch (NumberFormatException e) {
-            // Tagged as a number by hand.
+            // The value has an explicit number tag, but is not a number.
             return value;
         }
     }
@@ -48,7 +48,7 @@ public final class YamlScalar {
         return BOOLEAN_SYNONYM.matcher(value).matches();
     }
 
-    /** The key that it is in a map: one that is a number stands in brackets, as in Spring. */
+    /** Returns the scalar as a map key. As in Spring, a numeric key is put in brackets. */
     public static String key(ScalarNode scalar) {
         Tag tag = scalar.getTag();
         if (tag.equals(Tag.INT) || tag.equals(Tag.FLOAT)) return "[" + text(scalar) + "]";
@@ -83,7 +83,7 @@ public final class YamlScalar {
         return negative ? value.negate() : value;
     }
 
-    /** Hours, minutes and seconds in one number. */
+    /** Parses a base 60 number, such as hours, minutes and seconds. */
     private static BigInteger sexagesimal(String parts) {
         BigInteger value = BigInteger.ZERO;
         for (String each : parts.split(":", -1))

@@ -8,7 +8,7 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.parser.Parser;
 
-/** Hands events on and remembers where in the text documents start, which no node tells. */
+/** Forwards parser events and records the offsets at which documents start, which the nodes do not provide. */
 final class YamlStarts implements Parser {
     // The tree of nodes is built before its keys can be counted.
     private static final int NODES_MAX = 250_000;
@@ -33,12 +33,12 @@ final class YamlStarts implements Parser {
         this.text = text;
     }
 
-    /** Behind the {@code ---} of the document that was read last, or the text's begin. */
+    /** Returns the offset after the {@code ---} of the document that was read last, or 0 if it has none. */
     int start() {
         return start;
     }
 
-    /** Where the next document begins, its {@code ---} included. */
+    /** Returns the offset of the next document, including its {@code ---}. */
     int next() {
         return offset(parser.peekEvent().getStartMark());
     }

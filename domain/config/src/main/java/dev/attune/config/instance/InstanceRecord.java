@@ -16,18 +16,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a connected instance, which its node holds in memory. It is stored, under the lease of that node, only to announce a rejection
- * or while the cluster has a node of an earlier version.
+ * The status of a connected instance, which its node holds in memory. It is stored, under the lease of that node, only
+ * to announce a rejection or while the cluster has a node of an earlier version.
  *
- * @param spec as it introduced itself
- * @param node the member it is connected to
- * @param connectedMillis since when, in milliseconds since 1970
- * @param files those it subscribed to; empty for all of its application
- * @param states what it did with the releases that it was offered, by file
+ * @param spec the identity that the instance reported
+ * @param node the member that it is connected to
+ * @param connectedMillis the connection time, in epoch milliseconds
+ * @param files the subscribed files; empty for all files of its application
+ * @param states whether it applied or rejected the offered releases, by file
  * @param readKeys the keys that it has read
  * @param votes whether it takes part in rollouts
- * @param offered the newest release that it was sent, by file
- * @param follower whether it only listens, and reports nothing of what it does
+ * @param offered the newest release that was sent to it, by file
+ * @param follower whether it only receives updates, and reports no status
  */
 public record InstanceRecord(
         Spec spec,
@@ -67,9 +67,9 @@ public record InstanceRecord(
     }
 
     /**
-     * What it did with a release.
+     * The status of a release on the instance.
      *
-     * @param applied whether it is in force; else it was vetoed for {@code reason}
+     * @param applied true if the release is active, false if it was rejected for {@code reason}
      * @param keys the status of the changed keys; null if the instance does not report key statuses
      * @param running the release that the instance uses instead of a rejected one; null if it is not known
      */
@@ -95,7 +95,7 @@ public record InstanceRecord(
                 byFile instanceof SortedMap<String, T> sorted ? sorted : new TreeMap<>(byFile));
     }
 
-    /** Where it lies; {@code connection} tells several subscriptions of one instance apart. */
+    /** Returns the store key. {@code connection} distinguishes several subscriptions of one instance. */
     public static Bytes key(InstanceSpec spec, String connection) {
         return SystemKeys.of(
                 FOLDER + spec.environment() + "/" + spec.application() + "/" + spec.id() + "/" + connection);
@@ -118,7 +118,7 @@ public record InstanceRecord(
         return withStatus(offered, states, List.of());
     }
 
-    /** The same with what concerns some files only. */
+    /** Returns a copy with the statuses of the matching files only. */
     public InstanceRecord only(Predicate<String> file) {
         return new InstanceRecord(
                 spec, node, connectedMillis, files, of(states, file), readKeys, votes, of(offered, file), follower);

@@ -1,14 +1,14 @@
 package dev.attune.config.record;
 
-/** Numbers in keys: as many digits for each, so that keys sort as numbers do. */
+/** Formats numbers with a fixed width, so that store keys sort numerically. */
 public final class Digits {
     private Digits() {}
 
     /**
-     * A number with leading zeros.
+     * Returns the number with leading zeros.
      *
      * @param number 0 or more
-     * @param length how many digits; a longer number keeps all of its own
+     * @param length the minimum number of digits; a longer number is not truncated
      */
     public static String padded(long number, int length) {
         if (number < 0) throw new IllegalArgumentException("number: " + number + " (expected: >= 0)");

@@ -15,8 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Java records ↔ stored bytes. Properties are written in one order, so equal records have equal bytes; properties that
- * a newer member wrote are skipped.
+ * Encodes and decodes Java records as JSON for storage. Properties are sorted, so equal records have equal bytes.
+ * Unknown properties, which a newer version may have written, are ignored.
  */
 public final class Records {
     private static final JsonMapper MAPPER = JsonMapper.builder(
@@ -28,7 +28,7 @@ public final class Records {
 
     private Records() {}
 
-    /** The stored form. */
+    /** Returns the stored form. */
     public static Bytes write(Object record) {
         try {
             return Bytes.wrap(MAPPER.writeValueAsBytes(record));
@@ -60,7 +60,7 @@ public final class Records {
     /**
      * Reads what {@link #write} wrote.
      *
-     * @throws MalformedException when it did not
+     * @throws MalformedException if the bytes are not a record of this type
      */
     public static <T> T read(Bytes stored, Class<T> type) {
         try {

@@ -11,11 +11,11 @@ import java.util.Collection;
 import java.util.HexFormat;
 
 /**
- * A fixed set of instances, 8 bytes each: the beginning of a SHA-256 of application and id, so that two of ten thousand
- * meet once in 10¹¹ rollouts. Immutable.
+ * A fixed set of instances. Each is stored as the first 8 bytes of the SHA-256 of its application and id, so 10,000
+ * instances have a collision less than once in 10¹¹ rollouts. Immutable.
  */
 public final class Cohort {
-    /** Most instances of a cohort; their digests fit a value of the store. */
+    /** The maximum number of instances, chosen so that their digests fit into one store value. */
     public static final int SIZE_MAX = 20_000;
 
     /** The empty set. */
@@ -23,14 +23,14 @@ public final class Cohort {
 
     private static final int DIGITS = 16;
 
-    // In order and without doubles.
+    // Sorted, without duplicates.
     private final long[] digests;
 
     private Cohort(long[] digests) {
         this.digests = digests;
     }
 
-    /** One instance, as a cohort names it. */
+    /** Identifies an instance in a cohort. */
     public record Named(String application, String instance) {
         private long digest() {
             String hex = Digests.sha256(Bytes.utf8(application + "/" + instance));
@@ -38,7 +38,7 @@ public final class Cohort {
         }
     }
 
-    /** The set of these; refuses more than {@value #SIZE_MAX}. */
+    /** Returns a cohort of these instances. Refuses more than {@value #SIZE_MAX}. */
     public static Cohort of(Collection<Named> instances) {
         if (instances.size() > SIZE_MAX)
             throw new IllegalArgumentException("cohort: " + instances.size() + " (expected: <= " + SIZE_MAX + ")");
@@ -50,12 +50,10 @@ public final class Cohort {
         return digests.length == 0;
     }
 
-    /** How many instances. */
     public int size() {
         return digests.length;
     }
 
-    /** Whether the instance is one of the set. */
     public boolean contains(InstanceSpec instance) {
         return digests.length > 0
                 && Arrays.binarySearch(digests, new Named(instance.application(), instance.id()).digest()) >= 0;

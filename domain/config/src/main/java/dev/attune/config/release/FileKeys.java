@@ -8,14 +8,15 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 
 /**
- * Where files lie among the system keys:
+ * The layout of files in the system key space.
  *
  * <pre>
  * file/{environment}/{application}/active/{cluster}/{file}            the pointer
  * file/{environment}/{application}/release/{cluster}/{file}/{number}  a release; 19 digits, so that keys sort as numbers
  * </pre>
  *
- * <p>A slash in a file name is stored as a tilde, so no two addresses meet and the keys of one application are one range, pointers first.
+ * <p>A slash in a file name is stored as a tilde, so addresses cannot collide. The keys of one application form one
+ * range, with the pointers first.
  */
 public final class FileKeys {
     private static final String ROOT = "file/";
@@ -30,7 +31,7 @@ public final class FileKeys {
                 + Names.toSegment(file.file()));
     }
 
-    /** The first key behind a file's pointer. */
+    /** Returns the first key after a file's pointer. */
     public static Bytes behindPointer(Coordinate file) {
         return pointer(file).concat(Bytes.utf8("\0"));
     }
@@ -65,7 +66,7 @@ public final class FileKeys {
         return prefix(ROOT + Names.require("environment", environment) + "/");
     }
 
-    /** What a key of this layout is about. */
+    /** Parses the store key of a pointer or a release. */
     public static Address parse(Bytes key) {
         String[] parts = key.toUtf8().split("/", -1);
         boolean pointer = parts.length == 6 && parts[3].equals("active");
@@ -77,9 +78,9 @@ public final class FileKeys {
     }
 
     /**
-     * What a key is about.
+     * A parsed store key.
      *
-     * @param release number of the release, or 0 for the pointer
+     * @param release the release number, or 0 for the pointer
      */
     public record Address(Coordinate file, long release) {
         public boolean isPointer() {

@@ -5,9 +5,9 @@ import dev.attune.model.kv.Operation;
 import java.util.List;
 import java.util.Set;
 
-/** What has to be done to the store for a call on a file, given what the file was. */
+/** The store operations that a request on a file needs, given the file's current state. */
 public sealed interface FilePlan {
-    /** What to run; nothing for a plan that changes nothing. */
+    /** Returns the transaction to run, which is empty if the plan changes nothing. */
     default Operation.Txn transaction() {
         if (this instanceof Publish publish) return publish.txn;
         if (this instanceof Delete delete) return delete.txn;
@@ -15,17 +15,18 @@ public sealed interface FilePlan {
         return new Operation.Txn(List.of(), List.of(), List.of());
     }
 
-    /** Nothing: the current release already is what was asked for. */
+    /** No write is needed, because the current release already has the requested content. */
     record Unchanged(long release) implements FilePlan {}
 
     /**
-     * Run {@code txn}; when its compares fail, the file has changed meanwhile and the plan is to be made again.
+     * Writes a release. If the compares of {@code txn} fail, the file was modified concurrently and the caller must
+     * plan again.
      *
-     * @param release what the transaction writes; its revision is 0 until the store gives one
-     * @param open placeholders of the text that neither it nor what it imports gives
+     * @param release the release to write; its revision is 0 until the store assigns one
+     * @param open the placeholders that neither the file nor its imports resolve
      */
     record Publish(Operation.Txn txn, Release release, Set<String> open) implements FilePlan {
-        /** The release as it is stored once the transaction has succeeded at {@code revision}. */
+        /** Returns the release as it is stored after the transaction has succeeded at {@code revision}. */
         public Release at(long revision) {
             return new Release(
                     release.number(),
@@ -41,9 +42,9 @@ public sealed interface FilePlan {
         }
     }
 
-    /** Run {@code txn}, which deletes the file and keeps its releases; when its compares fail, plan again. */
+    /** Deletes the file and retains its releases. If the compares of {@code txn} fail, the caller must plan again. */
     record Delete(Operation.Txn txn) implements FilePlan {}
 
-    /** Run {@code txn}, which changes who gets which release and writes none. */
+    /** Changes which instances get which release, without writing a new release. */
     record Move(Operation.Txn txn, long stable) implements FilePlan {}
 }

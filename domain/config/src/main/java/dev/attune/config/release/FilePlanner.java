@@ -21,15 +21,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns calls on files into transactions. Each writes the next release and moves the pointer at one revision, guarded
- * by the pointer's last revision, so that of two writers one wins and the other plans again from the pointer that its
- * refused transaction returns.
+ * Turns requests on files into transactions. A transaction writes the next release and moves the pointer atomically, on
+ * the condition that the pointer's revision is unchanged. Of two concurrent writers, one wins, and the other plans
+ * again from the pointer that its failed transaction returns.
  */
 public final class FilePlanner {
     private final int textBytesMax;
 
     /**
-     * @param textBytesMax largest text of a file, in bytes
+     * Creates a planner.
+     *
+     * @param textBytesMax the maximum size of a file's content, in bytes
      */
     public FilePlanner(int textBytesMax) {
         if (textBytesMax < 1) throw new IllegalArgumentException("textBytesMax: " + textBytesMax + " (expected: >= 1)");
@@ -37,11 +39,11 @@ public final class FilePlanner {
     }
 
     /**
-     * Publishes a text. The text that is current already makes no release; also on an older base when the same author
-     * made it current, because then this is the repeat of a call whose answer was lost.
+     * Plans a release. Content that is already current creates no release. That also applies to an outdated base if the
+     * same author published the content, because the request is then a retry after a lost response.
      *
-     * @param present the file's pointer, empty when there never was one
-     * @param bound what the text's references stand for, and what else the transaction holds
+     * @param present the file's pointer; empty if the file never existed
+     * @param bound the resolved references, and the other parts of the transaction
      * @throws AttuneException {@code CONFLICT} if the base release is not current
      */
     public FilePlan publish(
@@ -63,10 +65,10 @@ public final class FilePlanner {
     }
 
     /**
-     * Checks a text: its size, and its syntax when the format is one that is parsed.
+     * Checks the size of the content, and its syntax if the format has keys.
      *
      * @throws AttuneException {@code TOO_LARGE}, or {@link dev.attune.config.format.InvalidDocumentException} with the
-     *     place in the text
+     *     position of the error
      */
     public Document read(Coordinate file, Format format, Bytes text, ParseLimits limits) {
         requireSize(text);
@@ -97,7 +99,7 @@ public final class FilePlanner {
                         metadata.rollout(),
                         metadata.kind())
                 : metadata;
-        // What ran then runs again: its references keep what they stood for.
+        // A rollback restores the earlier behavior, so references keep the values that they had then.
         TxnAttachments bound = new TxnAttachments(
                 new ReferenceResolver.Bindings(earlier.bindings(), Set.of()),
                 earlier.fixed(),
@@ -114,10 +116,10 @@ public final class FilePlanner {
     }
 
     /**
-     * Deletes a file; its releases stay. By a rollout it is deleted when that switches.
+     * Deletes a file and retains its releases. In a rollout, the deletion takes effect when the rollout switches.
      *
-     * @throws AttuneException {@code NOT_FOUND} when there is no such file, {@code CONFLICT} as for publishing, {@code
-     *     FAILED_PRECONDITION} when a rollout is to delete a file with gray rules
+     * @throws AttuneException {@code NOT_FOUND} if there is no such file, {@code CONFLICT} as for publishing,
+     *     {@code FAILED_PRECONDITION} if a rollout would delete a file with canary rules
      */
     public FilePlan delete(Coordinate file, Optional<Pointer> present, TxnAttachments also, ReleaseMetadata metadata) {
         checkBase(file, present, metadata);
@@ -130,7 +132,7 @@ public final class FilePlanner {
 
     private static FilePlan deleteLater(
             Coordinate file, Pointer pointer, TxnAttachments also, ReleaseMetadata metadata) {
-        // A rule would go on serving its release after everyone was asked to be without the file.
+        // A canary rule would keep serving its release after all instances were asked to drop the file.
         if (!pointer.gray().isEmpty())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
@@ -152,10 +154,10 @@ public final class FilePlanner {
     }
 
     /**
-     * Writes {@code text} as a release that only the instances of a gray rule get; a rule of the same name is replaced
-     * and keeps its place and its salt.
+     * Writes {@code text} as a release that only the instances of a canary (gray) rule get. A rule of the same name is
+     * replaced, and keeps its salt and by default its position.
      *
-     * @throws AttuneException {@code NOT_FOUND} when there is no such file, else as for publishing
+     * @throws AttuneException {@code NOT_FOUND} if there is no such file, otherwise as for publishing
      */
     public FilePlan gray(
             Coordinate file,
@@ -191,7 +193,7 @@ public final class FilePlanner {
                 bound.bindings().open());
     }
 
-    /** Changes who gets the release of a gray rule; the release stays. */
+    /** Changes the audience or position of a canary rule, and keeps its release. */
     public FilePlan regray(
             Coordinate file, Pointer pointer, GrayDraft rule, TxnAttachments also, ReleaseMetadata metadata) {
         GrayRule present = rule(file, pointer, rule.name());
@@ -205,17 +207,17 @@ public final class FilePlanner {
                 metadata);
     }
 
-    /** Ends a gray rule: its instances get what they would get without it. */
+    /** Removes a canary rule. Its instances fall back to the release that they would get without it. */
     public FilePlan drop(Coordinate file, Pointer pointer, String rule, TxnAttachments also, ReleaseMetadata metadata) {
         GrayRule gone = rule(file, pointer, rule);
         return moved(file, pointer, pointer.stable(), pointer.sha256(), without(pointer, gone), also, metadata);
     }
 
     /**
-     * Makes the release of a gray rule the one that everybody gets, and ends the rule.
+     * Makes the release of a canary rule current for all instances, and removes the rule.
      *
-     * @param force also when that undoes what was released to everybody since
-     * @throws AttuneException {@code FAILED_PRECONDITION} when it would, without force
+     * @param force whether to proceed even if that undoes a later release to all instances
+     * @throws AttuneException {@code FAILED_PRECONDITION} if it would undo such a release, and {@code force} is false
      */
     public FilePlan promote(
             Coordinate file,
@@ -240,7 +242,7 @@ public final class FilePlanner {
         return moved(file, pointer, release.number(), release.sha256(), without(pointer, gone), recorded, metadata);
     }
 
-    /** The rule of this name; fails with {@code NOT_FOUND}. */
+    /** Returns the canary rule with this name. Fails with {@code NOT_FOUND}. */
     public static GrayRule rule(Coordinate file, Pointer pointer, String name) {
         return pointer.gray().stream()
                 .filter(each -> each.name().equals(name))
@@ -273,7 +275,7 @@ public final class FilePlanner {
                 stable);
     }
 
-    /** Refuses a move of a file that a rollout moves; says which, and what to do. */
+    /** Fails with {@code FAILED_PRECONDITION} if a rollout has locked the file. */
     public static void requireFree(Coordinate file, Pointer pointer) {
         RolloutLock hold = pointer.hold();
         if (hold == null) return;
@@ -284,14 +286,14 @@ public final class FilePlanner {
                         + file.environment() + " " + hold.rollout() + ")");
     }
 
-    /** The failure for a file that does not exist. */
+    /** Returns the error for a file that does not exist. */
     public static AttuneException notFound(Coordinate file) {
         return new AttuneException(ErrorCode.NOT_FOUND, "There is no file " + file + ".");
     }
 
     /**
-     * Moves the pointer of a file that a rollout holds: to another stable release, to other instances, or out of the
-     * rollout's hands; or takes a free file into them. Fails with {@code CONFLICT} when another rollout holds it.
+     * Moves a file's pointer for a rollout: changes the stable release or the cohort, or locks or unlocks the file.
+     * Fails with {@code CONFLICT} if another rollout holds the lock.
      *
      * @param metadata names the rollout
      */
@@ -323,11 +325,11 @@ public final class FilePlanner {
     }
 
     /**
-     * Where a rollout puts the pointer of a file.
+     * The state to which a rollout moves a file's pointer.
      *
-     * @param stable number of the release that is current for all, 0 for none
-     * @param sha256 of its text; empty for none
-     * @param hold how the rollout goes on holding the file; null when it lets it go
+     * @param stable the release that is current for all instances; 0 for none
+     * @param sha256 the digest of its content; empty for none
+     * @param hold the rollout's new lock; null to unlock the file
      */
     public record Placed(long stable, String sha256, @Nullable RolloutLock hold) {}
 
@@ -341,7 +343,8 @@ public final class FilePlanner {
         String sha256 = hashed.sha256();
         long stable = present.map(Pointer::stable).orElse(0L);
         boolean same = stable > 0 && present.orElseThrow().sha256().equals(sha256);
-        // The same text with references may mean something new, and so it may after one of the first format.
+        // Identical content may resolve differently if it has references, or if the current release has the first
+        // format.
         if (same && !bound.changesFormat() && !refers(hashed.bytes())) return new FilePlan.Unchanged(stable);
         long number = present.map(Pointer::latest).orElse(0L) + 1;
         Release release = made(number, stable, hashed, kind, metadata);

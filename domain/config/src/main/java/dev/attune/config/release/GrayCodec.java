@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Bytes ↔ gray rules, inside a pointer. */
+/** Encodes and decodes the canary (gray) rules of a pointer. */
 final class GrayCodec {
     private GrayCodec() {}
 

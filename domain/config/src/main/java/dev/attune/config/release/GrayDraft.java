@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A gray rule as it is asked for.
+ * A request to set a canary (gray) rule.
  *
- * @param position where among the file's rules, 0 for the first to be looked at; -1 for its present place, or the last
- * @param salt where a share is drawn from when the rule is new
+ * @param position the index among the file's rules, where 0 is evaluated first; -1 to keep the position of an existing
+ *     rule, or to append a new one
+ * @param salt the hash salt that selects a percentage of instances; used only for a new rule
  */
 public record GrayDraft(String name, Audience audience, int position, String salt) {
     /** Returns the rules with this one added or replaced. */

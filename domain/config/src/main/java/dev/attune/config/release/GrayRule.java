@@ -4,13 +4,13 @@ import dev.attune.model.config.Audience;
 import dev.attune.model.config.Names;
 
 /**
- * Serves another release of a file to some instances. Rules of a file are ordered: the first whose audience an instance
- * belongs to decides.
+ * A canary (gray) rule, which serves another release of a file to some instances. The rules of a file are ordered, and
+ * the first match wins.
  *
  * @param name unique within the file
- * @param audience who gets it
- * @param release what they get
- * @param salt where a share of instances is drawn from; stays when the share grows
+ * @param audience the instances that get the release
+ * @param release the release number
+ * @param salt the hash salt that selects a percentage of instances; it stays the same when the percentage grows
  */
 public record GrayRule(String name, Audience audience, long release, String salt) {
     public GrayRule {

@@ -4,13 +4,13 @@ import dev.attune.model.config.Coordinate;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Which cluster's file an instance sees. */
+/** Determines the overlay from which an instance gets a file. */
 public final class Lookup {
     private Lookup() {}
 
     /**
-     * The clusters to look in, the first that has the file wins: the instance's own, its data centre's, then
-     * {@code default}; each once. An instance of the {@code default} cluster has none of its own.
+     * Returns the overlays to search, without duplicates: the instance's own unless that is {@code default}, its data
+     * center's, then {@code default}. The first overlay that has the file wins.
      *
      * @param dataCentre empty for none
      */

@@ -17,17 +17,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which release of a file is current. It outlives the deletion of its file, so that release numbers go on and a
- * subscriber that returns later learns that the file is gone.
+ * Records which release of a file is current. It outlives the deletion of its file, so that release numbers continue
+ * and a subscriber that reconnects later learns of the deletion.
  *
- * @param stable number of the current release; 0 when the file is deleted
- * @param latest number of the newest release
- * @param sha256 of the current release's text; empty when the file is deleted
- * @param author who moved the pointer last
- * @param timeMillis when, in milliseconds since 1970
- * @param revision the store's revision at which it was moved, which guards the next move
- * @param gray rules that serve other releases to some instances, in order; empty for none
- * @param hold the rollout that moves the file; null when none does. Only that rollout moves the pointer meanwhile
+ * @param stable the number of the current release; 0 if the file is deleted
+ * @param latest the number of the newest release
+ * @param sha256 the digest of the current release's content; empty if the file is deleted
+ * @param author the principal that last moved the pointer
+ * @param timeMillis the time of that move, in epoch milliseconds
+ * @param revision the store revision of that move, which the next move compares
+ * @param gray the canary rules, in order; empty for none
+ * @param hold the lock of a rollout in progress, or null. While it is set, only that rollout may move the pointer
  */
 public record Pointer(
         long stable,
@@ -38,7 +38,7 @@ public record Pointer(
         long revision,
         List<GrayRule> gray,
         @Nullable RolloutLock hold) {
-    /** Most gray rules of a file. */
+    /** The maximum number of canary rules of a file. */
     public static final int GRAY_MAX = 32;
 
     private static final int FORM = 1;
@@ -51,7 +51,7 @@ public record Pointer(
         this(stable, latest, sha256, author, timeMillis, revision, List.of());
     }
 
-    /** A pointer that no rollout moves. */
+    /** Creates a pointer without a rollout lock. */
     public Pointer(
             long stable,
             long latest,
@@ -75,7 +75,9 @@ public record Pointer(
             throw new IllegalArgumentException("sha256: " + sha256.length() + " digits (expected: 64, 0 if deleted)");
     }
 
-    /** Whether the file is gone or not there yet, though its releases are kept. */
+    /**
+     * Returns whether the file has no current release, because it was deleted or its first rollout has not committed.
+     */
     public boolean isDeleted() {
         return stable == 0;
     }
@@ -90,7 +92,7 @@ public record Pointer(
         return new Pointer(release, latest, itsSha256, author, timeMillis, revision, release == 0 ? List.of() : gray);
     }
 
-    /** This pointer moved by {@code metadata}. */
+    /** Returns a moved pointer, with the author and time of {@code metadata}. */
     Pointer with(long newStable, long newLatest, String newSha256, List<GrayRule> rules, ReleaseMetadata metadata) {
         if (rules.size() > GRAY_MAX) throw new AttuneException(ErrorCode.TOO_LARGE, describeExcess(rules));
         return new Pointer(newStable, newLatest, newSha256, metadata.author(), metadata.timeMillis(), 0, rules);
@@ -101,15 +103,15 @@ public record Pointer(
     }
 
     /**
-     * The release that an instance gets, 0 for none: that of the first rule it belongs to, else that of the rollout
-     * whose cohort it belongs to, else the stable one.
+     * Returns the release that an instance gets, or 0 for none: that of the first matching canary rule, else the
+     * rollout's release if the instance is in its cohort, else the stable release.
      */
     public long releaseFor(InstanceSpec instance) {
         for (GrayRule rule : gray) if (rule.audience().matches(instance, rule.salt())) return rule.release();
         return hold != null && hold.cohort().contains(instance) ? hold.release() : stable;
     }
 
-    /** The release that an instance gets once the rollout that holds the file has switched everybody. */
+    /** Returns the release that an instance gets after the file's rollout has switched all instances. */
     public long releaseAfterSwitch(InstanceSpec instance) {
         for (GrayRule rule : gray) if (rule.audience().matches(instance, rule.salt())) return rule.release();
         return hold == null ? stable : hold.release();
@@ -120,7 +122,7 @@ public record Pointer(
         return gray.isEmpty() && (hold == null || hold.cohort().isEmpty());
     }
 
-    /** The numbers of all releases that somebody gets, or may get from a rollout that has begun. */
+    /** Returns the numbers of all releases that an instance gets, or may get from a rollout in progress. */
     public Set<Long> served() {
         Set<Long> numbers = new LinkedHashSet<>();
         if (stable > 0) numbers.add(stable);
@@ -130,7 +132,7 @@ public record Pointer(
         return numbers;
     }
 
-    /** Its stored form, without the revision. */
+    /** Returns the stored form, which omits the revision. */
     public Bytes encode() {
         Encoder out = new Encoder(96)
                 .byteValue(hold != null ? FORM_HELD : gray.isEmpty() ? FORM : FORM_WITH_RULES)

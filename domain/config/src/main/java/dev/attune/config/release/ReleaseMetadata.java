@@ -6,17 +6,17 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Who releases, why and when.
+ * The author, message, time and options of a release.
  *
- * @param author name of the principal
- * @param message in the author's words; may be empty
- * @param timeMillis the serving node's clock, in milliseconds since 1970
- * @param baseRelease the release the author believes is current, 0 for no file; {@link #ANY_BASE} for no such belief
- * @param rollout number of the rollout that brings the release; {@link #WAITING} for one that has yet to get the file;
- *     0 to make it current at once
- * @param kind of the release when a new text is released
+ * @param author the name of the principal
+ * @param message the author's reason; may be empty
+ * @param timeMillis epoch milliseconds, by the clock of the serving node
+ * @param baseRelease the release that must be current; 0 for no file; {@link #ANY_BASE} to skip the check
+ * @param rollout the number of the rollout that delivers the release; {@link #WAITING} if that rollout has not locked
+ *     the file yet; 0 to make the release current at once
+ * @param kind the kind of the release, if new content is published
  * @param mayReadSecrets whether the author is known to have the permission to read the secrets of the file
- * @param exemptions the rules that the author skips, and has the permission to
+ * @param exemptions the rules that the author skips, and has the permission to skip
  */
 public record ReleaseMetadata(
         String author,
@@ -27,18 +27,20 @@ public record ReleaseMetadata(
         ReleaseKind kind,
         boolean mayReadSecrets,
         Set<Exemption> exemptions) {
-    /** Releases whatever is current. */
+    /** Accepts any current release as the base. */
     public static final long ANY_BASE = -1;
 
-    /** The release is written and nobody gets it until its rollout has the file, which another may have now. */
+    /**
+     * The release is written, but not served until its rollout gets the file's lock, which another rollout may hold.
+     */
     public static final long WAITING = -1;
 
-    /** Of a release that becomes current at once. */
+    /** Creates the metadata of a release that becomes current at once. */
     public ReleaseMetadata(String author, String message, long timeMillis, long baseRelease) {
         this(author, message, timeMillis, baseRelease, 0, ReleaseKind.NORMAL);
     }
 
-    /** Of a release that somebody made and a rollout brings. */
+    /** Creates the metadata of a normal release that a rollout delivers. */
     public ReleaseMetadata(String author, String message, long timeMillis, long baseRelease, long rollout) {
         this(author, message, timeMillis, baseRelease, rollout, ReleaseKind.NORMAL);
     }
@@ -60,12 +62,12 @@ public record ReleaseMetadata(
         return exemptions.contains(exemption);
     }
 
-    /** The same, brought by a rollout. */
+    /** Returns a copy for delivery by this rollout. */
     public ReleaseMetadata by(long number) {
         return new ReleaseMetadata(author, message, timeMillis, baseRelease, number, kind, mayReadSecrets, exemptions);
     }
 
-    /** The same, decided by a policy. */
+    /** Returns a copy that marks the release as made by a tuning policy. */
     public ReleaseMetadata byPolicy() {
         return new ReleaseMetadata(
                 author, message, timeMillis, baseRelease, rollout, ReleaseKind.TUNING, mayReadSecrets, exemptions);

@@ -4,12 +4,12 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 
 /**
- * A rollout's hold on a file: the release it brings, and who has it already.
+ * A rollout's lock on a file, with the release that it delivers and the instances that already get it.
  *
- * @param rollout number of the rollout within the file's environment
- * @param release the release that is being brought; 0 when the file is being deleted
- * @param former the release that was current before and is so again when the rollout is undone; 0 for none
- * @param cohort who gets it before everybody does; empty for nobody
+ * @param rollout the number of the rollout in the file's environment
+ * @param release the release being delivered; 0 if the file is being deleted
+ * @param former the previously current release, which a rollback restores; 0 for none
+ * @param cohort the instances that get the release before all others; may be empty
  */
 public record RolloutLock(long rollout, long release, long former, Cohort cohort) {
     public RolloutLock {
@@ -19,12 +19,12 @@ public record RolloutLock(long rollout, long release, long former, Cohort cohort
             throw new IllegalArgumentException("release: " + release + " (expected: >= 0 and not " + former + ")");
     }
 
-    /** A hold under which nobody has the release yet. */
+    /** Returns a lock with an empty cohort. */
     public static RolloutLock of(long rollout, long release, long former) {
         return new RolloutLock(rollout, release, former, Cohort.NOBODY);
     }
 
-    /** The same hold, with the release served to these. */
+    /** Returns a copy with another cohort. */
     public RolloutLock with(Cohort now) {
         return new RolloutLock(rollout, release, former, now);
     }

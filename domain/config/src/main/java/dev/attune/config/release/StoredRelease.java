@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A release as the store keeps it.
+ * A release in its stored form.
  *
- * @param bindings what each reference in the text stood for when it was released; empty without references
- * @param fixed whether that holds for every placeholder, as in releases of the first format; else only for references to
- *     other files
- * @param gray whether it was released to the instances of a gray rule only
+ * @param bindings the value of each reference at release time; empty without references
+ * @param fixed true if every placeholder was resolved at release time, as in the first release format; false if only
+ *     references to other files were
+ * @param gray whether it was released only to the instances of a canary rule
  * @param declaredFormat null if the suffix of the name selects the format
- * @param emergency whether it was released past approvals and freezes
+ * @param emergency whether it bypassed approvals and freeze windows
  */
 public record StoredRelease(
         Release release,
@@ -40,7 +40,7 @@ public record StoredRelease(
         boolean gray,
         @Nullable Format declaredFormat,
         boolean emergency) {
-    // Behind the bindings, where readers of the first format do not look.
+    // These flags follow the bindings, where readers of the first format ignore them.
     private static final int PLACEHOLDERS_LEFT = 1;
     private static final int GRAY = 2;
     private static final int FORMAT_FOLLOWS = 4;
@@ -51,7 +51,7 @@ public record StoredRelease(
         bindings = Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
     }
 
-    /** A release to everybody. */
+    /** Creates a release for all instances. */
     public StoredRelease(Release release, Map<String, String> bindings, boolean fixed) {
         this(release, bindings, fixed, false);
     }
@@ -85,17 +85,17 @@ public record StoredRelease(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The pieces of these values that are fixed, and what stands for them as it would be written. */
+    /** Returns the replacements for the references in these values, as {@link References#pieces} does. */
     public Map<String, String> pieces(Collection<String> values, ParseLimits limits) {
         return References.pieces(values, bindings, fixed, limits);
     }
 
-    /** Whether its text would mean the same if it were released now, with these bindings. */
+    /** Returns whether releasing the same content now, with these bindings, would give the same values. */
     public boolean wouldMean(Map<String, String> now) {
         return !fixed && References.foreign(bindings).equals(References.foreign(now));
     }
 
-    /** Its stored form, without the revision. */
+    /** Returns the stored form, which omits the revision. */
     public Bytes encode() {
         Encoder out = ConfigCodec.write(new Encoder(release.text().size() + 256), release);
         int marks = (fixed ? 0 : PLACEHOLDERS_LEFT)

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a transaction on a file holds besides the file itself.
+ * The additional parts of a transaction on a file.
  *
- * @param bindings what the references of the text stand for
- * @param fixed whether they are those of a release of the first format, which runs again as it did
- * @param compares that what the bindings came from is still current
- * @param operations what is written together with it, such as the audit record
+ * @param bindings the resolved references of the content
+ * @param fixed whether the bindings come from a release in the first format, which a rollback restores unchanged
+ * @param compares the conditions, for example that the sources of the bindings are still current
+ * @param operations the writes that are committed with the file, such as the audit record
  * @param changesFormat whether the current release has the same bytes in another format
  */
 public record TxnAttachments(
@@ -21,16 +21,16 @@ public record TxnAttachments(
         List<Compare> compares,
         List<Operation> operations,
         boolean changesFormat) {
-    /** Nothing besides. */
+    /** No attachments. */
     public static final TxnAttachments NOTHING =
             new TxnAttachments(ReferenceResolver.Bindings.NONE, List.of(), List.of());
 
-    /** For a text that is released now. */
+    /** Creates the attachments for new content. */
     public TxnAttachments(ReferenceResolver.Bindings bindings, List<Compare> compares, List<Operation> operations) {
         this(bindings, false, compares, operations, false);
     }
 
-    /** For what has no text. */
+    /** Creates the attachments for a transaction that writes no content. */
     public TxnAttachments(List<Compare> compares, List<Operation> operations) {
         this(ReferenceResolver.Bindings.NONE, compares, operations);
     }
@@ -40,7 +40,7 @@ public record TxnAttachments(
         operations = List.copyOf(operations);
     }
 
-    /** With one more operation. */
+    /** Returns a copy with one more operation. */
     public TxnAttachments with(Operation operation) {
         return withAll(List.of(operation));
     }

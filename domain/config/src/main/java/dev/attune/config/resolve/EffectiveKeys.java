@@ -10,11 +10,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a file laid over those of the files it imports, each with the layer it came from. A file wins over what
- * it imports, an earlier import over a later one: key by key, but a list is taken whole.
+ * The keys of a file merged with those of its imports, each with its source layer. A file overrides its imports, and an
+ * earlier import overrides a later one. Maps are merged key by key; a list is taken whole.
  *
- * @param values in document order, the strongest layer's first
- * @param layers every layer that took part, the strongest first
+ * @param values in document order, highest precedence first
+ * @param layers all merged layers, highest precedence first
  */
 public record EffectiveKeys(Map<String, Value> values, Set<Layer> layers) {
     /** One value and where it came from. */
@@ -25,7 +25,7 @@ public record EffectiveKeys(Map<String, Value> values, Set<Layer> layers) {
         layers = Collections.unmodifiableSet(layers);
     }
 
-    /** Lays {@code top} over its imports; imports that {@code find} does not have are left out. */
+    /** Merges {@code top} with its imports. Imports for which {@code find} returns null are skipped. */
     public static EffectiveKeys of(Layer top, Function<FileName, @Nullable Layer> find) {
         Map<String, Value> values = new LinkedHashMap<>();
         Set<Layer> layers = new LinkedHashSet<>();
@@ -41,7 +41,7 @@ public record EffectiveKeys(Map<String, Value> values, Set<Layer> layers) {
             MergedKeys merged,
             Map<String, Value> values,
             Set<Layer> layers) {
-        // What was laid already is stronger; this also ends a cycle.
+        // A layer that was already merged has a higher precedence there. This check also stops cycles.
         if (!layers.add(layer)) return;
         for (String key : merged.add(layer.keys()))
             values.put(key, new Value(layer.keys().getOrDefault(key, ""), layer));
@@ -51,7 +51,7 @@ public record EffectiveKeys(Map<String, Value> values, Set<Layer> layers) {
         }
     }
 
-    /** The values alone. */
+    /** Returns the values without their layers. */
     public Map<String, String> keys() {
         Map<String, String> keys = new LinkedHashMap<>();
         values.forEach((key, value) -> keys.put(key, value.text()));

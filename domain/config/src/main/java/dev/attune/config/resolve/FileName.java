@@ -2,7 +2,7 @@ package dev.attune.config.resolve;
 
 import dev.attune.model.config.Names;
 
-/** A file of an application, in whichever cluster the reader's lookup finds it. */
+/** A file of an application, without an overlay. The reader's overlay lookup selects one. */
 public record FileName(String application, String file) {
     public FileName {
         Names.require("application", application);

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a file says it imports: the key {@code attune.import}, a list or names with commas between them. */
+/** Parses a file's imports from the key {@code attune.import}, which is a list or a comma-separated string. */
 public final class Imports {
-    /** The key that names what a file imports, the strongest first. */
+    /** The key that lists a file's imports, highest precedence first. */
     public static final String KEY = "attune.import";
 
     private static final Pattern COMMA = Pattern.compile(",");
@@ -19,9 +19,9 @@ public final class Imports {
     }
 
     /**
-     * What a file with these keys imports.
+     * Returns the imports of a file with these keys.
      *
-     * @throws IllegalArgumentException for what is no name of a file
+     * @throws IllegalArgumentException if an import is not a valid file name
      */
     public static List<FileName> of(String application, Map<String, String> keys) {
         if (!keys.containsKey(KEY) && !keys.containsKey(KEY + "[0]")) return List.of();

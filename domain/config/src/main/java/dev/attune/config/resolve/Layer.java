@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One release of one file, as it takes part in others.
+ * One release of a file, as an input to merging.
  *
- * @param keys its own keys as they are written, values of other files in place, without those that say what it imports
- * @param imports what it imports, the strongest first
+ * @param keys the file's own keys without {@code attune.import}, with references to other files substituted
+ * @param imports the imported files, highest precedence first
  */
 public record Layer(Coordinate file, long release, Map<String, String> keys, List<FileName> imports) {
     public Layer {
@@ -24,10 +24,10 @@ public record Layer(Coordinate file, long release, Map<String, String> keys, Lis
     }
 
     /**
-     * A release with these keys as its text has them.
+     * Creates a layer from the keys of a release, as they are written.
      *
-     * @param pieces of values and what stands for them
-     * @param fixed whether nothing is left to its reader, as in releases of the first format
+     * @param pieces the replacements for parts of the values
+     * @param fixed whether all placeholders were resolved at release time, as in the first release format
      */
     public static Layer of(
             Coordinate file, long release, Map<String, String> keys, Map<String, String> pieces, boolean fixed) {

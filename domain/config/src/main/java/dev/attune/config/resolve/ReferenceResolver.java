@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a text's imports and references before it is released, and fixes what the references to other files stand for.
- * All other placeholders belong to the reader. Asks for the files it needs: while {@link #missing} names some, hand them
- * in and ask again.
+ * Checks a file's imports and references before a release, and resolves the references to other files. All other
+ * placeholders are left to the reader. The caller supplies the other files: it calls {@link #provide} for each name in
+ * {@link #missing}, until that is empty.
  */
 public final class ReferenceResolver {
-    /** Most files that may take part in one. */
+    /** The maximum number of files that one file may depend on. */
     public static final int FILES_MAX = 128;
 
     private static final int VALUE_MAX = 1 << 20;
@@ -36,13 +36,13 @@ public final class ReferenceResolver {
     /** The shell's removal of a prefix. It is a reference only if a file has the name of the variable. */
     private static final Pattern SHELL_OR_FILE = Pattern.compile("\\w+#");
 
-    /** What all together may be that is bound only for nodes of the first format. */
+    /** The maximum total length of the bindings that are stored only for nodes that read the first release format. */
     private static final int EARLIER_MAX = 64 << 10;
 
     private final Coordinate file;
     private final String text;
     private final Map<String, String> raw;
-    // Also those of documents that only certain profiles get.
+    // All values, including those of profile-specific documents.
     private final List<String> written;
     private final List<FileName> imports;
     private final Map<FileName, Layer> known = new LinkedHashMap<>();
@@ -57,7 +57,9 @@ public final class ReferenceResolver {
     private record Reference(String name, boolean hasDefault) {}
 
     /**
-     * @throws InvalidDocumentException when it names imports that are no names
+     * Creates a resolver for a file's new content.
+     *
+     * @throws InvalidDocumentException if an import is not a valid file name, or is in a profile-specific document
      */
     public ReferenceResolver(Coordinate file, Document document) {
         this.file = file;
@@ -83,13 +85,14 @@ public final class ReferenceResolver {
     }
 
     /**
-     * What the references of a text stand for.
+     * The resolved references of a file.
      *
-     * @param values by name. Those without a file are for nodes of the first format, which take them for fixed
-     * @param open placeholders without a default that neither the text nor what it imports gives
+     * @param values by name. Names without a file are for nodes of the first release format, which expect every
+     *     placeholder to be resolved at release time
+     * @param open the placeholders without a default that neither the file nor its imports resolve
      */
     public record Bindings(Map<String, String> values, Set<String> open) {
-        /** Of a text without any. */
+        /** The bindings of a file without references. */
         public static final Bindings NONE = new Bindings(Map.of(), Set.of());
 
         public Bindings {
@@ -98,12 +101,12 @@ public final class ReferenceResolver {
         }
     }
 
-    /** Whether the text imports or refers to anything; if not there is nothing to bind. */
+    /** Returns whether the file has imports or placeholders. If not, there is nothing to bind. */
     public boolean isNeeded() {
         return !imports.isEmpty() || !written.stream().allMatch(Placeholders::isPlain);
     }
 
-    /** The files that are still to be handed in. */
+    /** Returns the files that the caller must still provide. */
     public Set<FileName> missing() {
         Set<FileName> missing = new LinkedHashSet<>();
         imports.forEach(each -> want(each, missing));
@@ -134,7 +137,7 @@ public final class ReferenceResolver {
         if (!known.containsKey(name) && !absent.contains(name) && !name.equals(self())) missing.add(name);
     }
 
-    /** Hands in a file that was missing; null when there is none that this one may use. */
+    /** Supplies a missing file. The layer is null if the file does not exist or may not be used by this one. */
     public void provide(FileName name, @Nullable Layer layer) {
         if (layer == null) absent.add(name);
         else known.put(name, layer);
@@ -147,9 +150,9 @@ public final class ReferenceResolver {
     }
 
     /**
-     * What each reference stands for, once nothing is missing.
+     * Resolves all references. Call this method when no file is missing.
      *
-     * @throws InvalidDocumentException with the place of an import or reference that leads nowhere or in a circle
+     * @throws InvalidDocumentException with the position of an unresolvable or circular import or reference
      */
     public Bindings bind() {
         for (FileName each : imports) checkImport(each, new ArrayDeque<>(List.of(self())));
@@ -201,7 +204,7 @@ public final class ReferenceResolver {
         return out.append(last).toString();
     }
 
-    /** Where the text names the import that leads there. */
+    /** Returns the position of the direct import through which {@code last} is reached. */
     private TextPosition importPlace(Deque<FileName> path, FileName last) {
         List<FileName> way = new ArrayList<>(path);
         FileName first = way.size() > 1 ? way.get(1) : last;
@@ -242,7 +245,7 @@ public final class ReferenceResolver {
             throw place("${" + name)
                     .invalid("reference: " + name + " is not known (expected: a key of a file of this application or of"
                             + " a public one, or a default: ${" + name + ":…}; for a plain ${ write $${)");
-        // What the other file knows is fixed with it; what it leaves to its readers is left to those of this one.
+        // Resolves what the other file defines. Its remaining placeholders are left to the readers of this file.
         String bound = Placeholders.partly(there::get)
                 .reportMemoryTo(limit::count)
                 .resolve(value)

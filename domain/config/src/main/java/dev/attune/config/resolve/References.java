@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * References to keys of other files: dollar-brace with {@code app/file#key}. They are fixed when a text is released;
- * other placeholders belong to whoever reads the file.
+ * Handles references to keys of other files, which are placeholders with a name like {@code app/file#key}. They are
+ * resolved at release time; all other placeholders are left to the reader.
  */
 public final class References {
-    /** What releases of the first format took for a reference, whatever it named, and for a plain dollar-brace. */
+    /** Matches an escaped dollar-brace, or any placeholder that the first release format treated as a reference. */
     private static final Pattern FIRST_FORMAT =
             Pattern.compile("\\$\\$\\{|\\$\\{([A-Za-z0-9_./#\\[\\]@-]{1,512})(?::([^{}]*))?}");
 
@@ -28,22 +28,22 @@ public final class References {
         return name.indexOf('#') >= 0 && isName(name);
     }
 
-    /** Those of the bindings that are of other files. */
+    /** Returns the bindings that refer to other files. */
     public static Map<String, String> foreign(Map<String, String> bindings) {
         Map<String, String> foreign = new LinkedHashMap<>(bindings);
         foreign.keySet().removeIf(name -> !isForeign(name));
         return foreign;
     }
 
-    /** Whether the first format could refer to this. */
+    /** Returns whether the first release format accepted this name in a reference. */
     static boolean isName(String name) {
         return NAME.matcher(name).matches();
     }
 
     /**
-     * The pieces of values that a release has fixed, and what stands for them as it would be written.
+     * Returns the replacement for each placeholder in the values that was resolved at release time.
      *
-     * @param fixed whether the release is of the first format, which fixed every reference
+     * @param fixed whether the release has the first format, which resolved every placeholder
      */
     public static Map<String, String> pieces(
             Collection<String> values, Map<String, String> bindings, boolean fixed, ParseLimits limits) {

@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** A JSON Schema (2020-12), ready to check texts. Encrypted values are not checked. Safe for all threads. */
+/** A compiled JSON Schema (2020-12) that validates files. Encrypted values are not checked. Thread-safe. */
 public final class FileSchema {
     /** The suffix of files that hold schemas and are checked as such. */
     public static final String SUFFIX = ".schema.json";
@@ -67,17 +67,17 @@ public final class FileSchema {
     }
 
     /**
-     * Reads a schema.
+     * Parses a schema.
      *
-     * @throws InvalidDocumentException when it is no schema, refers to another document, or has a pattern that RE2 does
-     *     not know
+     * @throws InvalidDocumentException if it is not a valid schema, refers to another document, or has a pattern that
+     *     RE2 does not support
      */
     public static FileSchema of(String file, Bytes text) {
         return of(Document.read(file, Format.of(file), text, ParseLimits.DEFAULT));
     }
 
     /**
-     * The same of a text that was read.
+     * Creates a schema from a parsed document.
      *
      * @throws InvalidDocumentException as {@link #of(String, Bytes)} does
      */
@@ -177,7 +177,7 @@ public final class FileSchema {
         return keys != null && keys.keySet().stream().anyMatch(Imports::isImport);
     }
 
-    /** Properties and XML know only strings, so their spelling decides what they may stand for. */
+    /** Properties and XML have only strings, so the type of a value is inferred from its spelling. */
     private static boolean isUntyped(Document document) {
         return document.format() == Format.PROPERTIES || document.format() == Format.XML;
     }

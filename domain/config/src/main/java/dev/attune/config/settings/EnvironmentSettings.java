@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules of an environment.
  *
- * @param approvals how many people other than its author must approve a change; 0 lets anybody with the right release
- * @param freezes when nothing is released
- * @param keepReleases how many releases of a file are kept at least; 0 keeps all
- * @param keepDays for how long a release is kept at least; counts only with {@code keepReleases}
+ * @param approvals how many people other than its author must approve a change; with 0, anybody with the release
+ *     permission can release
+ * @param freezes the freeze windows
+ * @param keepReleases the minimum number of releases to retain per file; 0 retains all
+ * @param keepDays the minimum number of days to retain a release; applies only with {@code keepReleases}
  * @param tuning the limits on automatic changes
  * @param restart whether rollouts restart the instances on which a changed key is not live
  * @param delivery how ordinary writes reach the instances
- * @param emergencyPolicies the tuning policies, as {@code application/name}, that may turn their flag off past approvals and freezes
+ * @param emergencyPolicies the tuning policies, as {@code application/name}, that may turn their flag off despite
+ *     approvals and freeze windows
  * @param applicationApprovals the approvals of the applications that need another number; see {@link #forApplications}
  */
 public record EnvironmentSettings(
@@ -43,7 +45,7 @@ public record EnvironmentSettings(
         DeliveryDefaults delivery,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emergencyPolicies,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> applicationApprovals) {
-    /** What holds when nothing was said. */
+    /** The default settings. */
     public static final EnvironmentSettings NONE = new EnvironmentSettings(0, List.of(), 0, 0);
 
     private static final int FREEZES_MAX = 64;
@@ -51,11 +53,11 @@ public record EnvironmentSettings(
     private static final String FOLDER = "settings/env/";
 
     /**
-     * A time in which nothing is released. Undoing the last release stays possible.
+     * A freeze window, during which releases are refused. Rolling back the last release is still allowed.
      *
-     * @param fromMillis first millisecond, since 1970
-     * @param toMillis first millisecond after it
-     * @param reason shown in the refusal of a release
+     * @param fromMillis the start in epoch milliseconds, inclusive
+     * @param toMillis the end in epoch milliseconds, exclusive
+     * @param reason shown when a release is refused
      */
     public record Freeze(long fromMillis, long toMillis, String reason) {
         public Freeze {
@@ -142,7 +144,7 @@ public record EnvironmentSettings(
     }
 
     /**
-     * Returns when a release may be made now.
+     * Checks that no freeze window is active.
      *
      * @throws AttuneException {@code FAILED_PRECONDITION} with the reason and the end of the freeze
      */
@@ -156,24 +158,24 @@ public record EnvironmentSettings(
         });
     }
 
-    /** What keeps everybody from releasing now. */
+    /** Returns the active freeze window, if any. */
     public Optional<Freeze> freeze(long nowMillis) {
         return freezes.stream()
                 .filter(each -> nowMillis >= each.fromMillis && nowMillis < each.toMillis)
                 .findFirst();
     }
 
-    /** Where they lie. */
+    /** Returns the store key of an environment's settings. */
     public static Bytes key(String environment) {
         return SystemKeys.of(FOLDER + Names.require("environment", environment));
     }
 
-    /** Those of every environment. */
+    /** Returns the key range of the settings of all environments. */
     public static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of(FOLDER));
     }
 
-    /** The environment that a key of {@link #all} is about. */
+    /** Returns the environment in a store key of {@link #all}. */
     public static String environmentOf(Bytes key) {
         return key.toUtf8().substring(1 + FOLDER.length());
     }

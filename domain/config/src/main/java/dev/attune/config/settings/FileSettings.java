@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said about a file of an application, in all its clusters.
+ * The settings of a file, which apply to all its overlays.
  *
  * @param shared whether other applications may import it and refer to its keys
- * @param owner who answers for it; empty for nobody
- * @param tags free words to find it by
- * @param schema name of the file of the same application and cluster that holds its JSON Schema; empty for none
+ * @param owner the person or team responsible for it; empty for none
+ * @param tags free-form labels for searching
+ * @param schema the name of the file in the same application and overlay that holds its JSON Schema; empty for none
  * @param format the {@link Format#word format} of the next releases; empty to select it by the suffix
  * @param environmentKeys patterns of the keys that a promotion between environments leaves alone
  */
@@ -30,7 +30,7 @@ public record FileSettings(
         String schema,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String format,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> environmentKeys) {
-    /** What holds when nothing was said. */
+    /** The default settings. */
     public static final FileSettings NONE = new FileSettings(false, "", List.of(), "");
 
     private static final String FOLDER = "settings/file/";
@@ -115,17 +115,17 @@ public record FileSettings(
         return new FileSettings(shared, owner, replaced, schema, format, environmentKeys);
     }
 
-    /** Where they lie. */
+    /** Returns the store key of a file's settings. */
     public static Bytes key(String environment, String application, String file) {
         return SystemKeys.of(folder(environment, application) + Names.toSegment(Names.requireFile("file", file)));
     }
 
-    /** Those of every file of an application. */
+    /** Returns the key range of an application's file settings. */
     public static KeyRange all(String environment, String application) {
         return KeyRange.prefix(SystemKeys.of(folder(environment, application)));
     }
 
-    /** Those of every file of an environment. */
+    /** Returns the key range of an environment's file settings. */
     public static KeyRange all(String environment) {
         return KeyRange.prefix(SystemKeys.of(FOLDER + Names.require("environment", environment) + "/"));
     }
@@ -135,7 +135,9 @@ public record FileSettings(
         return KeyRange.prefix(SystemKeys.of(FOLDER));
     }
 
-    /** The file, in whichever cluster, that the settings at this key are about. */
+    /**
+     * Returns the file in a store key of file settings. Settings apply to all overlays, so the default overlay is used.
+     */
     public static Coordinate file(Bytes key) {
         String[] names = key.toUtf8().substring(1 + FOLDER.length()).split("/", -1);
         return new Coordinate(names[0], names[1], Coordinate.DEFAULT_CLUSTER, Names.fromSegment(names[2]));

@@ -5,11 +5,11 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
- * Where members listen for peers. Asked again at each connection, on a transport thread: must not block, so host names are
- * left unresolved.
+ * Provides the peer addresses of members. It is called on a transport thread for every connection attempt and must not
+ * block, so it leaves host names unresolved.
  */
 @FunctionalInterface
 public interface AddressBook {
-    /** Empty while the address is not known; calls to the member then fail with UNAVAILABLE. */
+    /** Returns the member's address, or empty if it is unknown. Calls to the member then fail with UNAVAILABLE. */
     Optional<InetSocketAddress> addressOf(MemberId member);
 }

@@ -13,8 +13,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A certificate, its key and what else belongs to them, as files that are replaced while they are in use: every few
- * months, by programs that write one after the other. Not safe to share between threads.
+ * Detects the rotation of a certificate, its key and related files. Rotation tools write the files one after the other,
+ * so they may not match for a moment. Not thread-safe.
  */
 public final class CertificateFiles {
     private final Path certificate;
@@ -23,9 +23,9 @@ public final class CertificateFiles {
     private byte[] seen;
 
     /**
-     * Takes what lies there now as what is in use.
+     * Treats the current content of the files as the content in use.
      *
-     * @param further other files that count, such as the authority's certificates
+     * @param further other files to watch, such as the CA certificates
      */
     public CertificateFiles(Path certificate, Path key, Path... further) throws IOException {
         this.certificate = certificate;
@@ -35,9 +35,10 @@ public final class CertificateFiles {
     }
 
     /**
-     * Whether there is something new since the last look, whole and fitting together.
+     * Returns whether the files have changed since the last check, and hold a matching certificate and key.
      *
-     * @throws IOException when the new files cannot be used, once for each content; the former ones should stay in use
+     * @throws IOException if the new files are unusable, once for each content; the caller should keep using the old
+     *     ones
      */
     public boolean replaced() throws IOException {
         byte[] now = digest();
@@ -51,7 +52,7 @@ public final class CertificateFiles {
         return true;
     }
 
-    /** When the certificate that lies there now ends, or with the last of its authorities if that is sooner. */
+    /** Returns the expiry time of the certificate on disk, or of its last CA certificate if that is earlier. */
     public Instant end() throws IOException {
         Instant end = ends(certificate).get(0);
         for (Path each : further) end = Collections.min(List.of(end, Collections.max(ends(each))));

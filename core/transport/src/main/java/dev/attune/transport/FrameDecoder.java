@@ -10,8 +10,8 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.List;
 
 /**
- * Cuts the stream into frames. A length is checked against what is allowed at that moment before anything of that
- * size is allocated: before the hello only {@link #HELLO_BYTES_MAX}, later the configured maximum.
+ * Splits the byte stream into frames. Each length is checked before memory is allocated. The limit is
+ * {@link #HELLO_BYTES_MAX} before the hello, and the configured maximum after it.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
     static final int PREFACE = 0x41544e31;
@@ -24,7 +24,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         this.prefaceExpected = prefaceExpected;
     }
 
-    /** The peer has introduced itself: longer frames are welcome from now on. */
+    /** Raises the frame limit after the peer's hello was verified. */
     void admit(int frameBytesMax) {
         bytesMax = frameBytesMax;
     }

@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/** Turns frames into bytes. */
+/** Encodes frames. */
 final class FrameEncoder {
     private FrameEncoder() {}
 
-    /** Length and frame in one buffer. */
+    /** Returns one buffer with the length prefix and the frame. */
     static ByteBuf encode(ByteBufAllocator allocator, Frame frame) {
         int size = frame.getSerializedSize();
         ByteBuf buffer = allocator.directBuffer(4 + size, 4 + size);

@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** What both sides check of each other before anything else is said. */
+/** Creates and verifies the hello frames that both sides exchange before any other traffic. */
 final class Handshake {
     static final int PROTOCOL = 1;
     private static final int SAN_DNS_NAME = 2;
@@ -33,7 +33,10 @@ final class Handshake {
                 .build();
     }
 
-    /** Who speaks, when it belongs here and means us; refused with a {@link RefusedException} otherwise. */
+    /**
+     * Returns the sender's id if it belongs to this cluster and addresses this member. Otherwise throws a
+     * {@link RefusedException}.
+     */
     MemberId verify(Channel channel, Frame first) {
         if (first.getBodyCase() != Frame.BodyCase.HELLO) throw new RefusedException("the first frame is not a hello");
         Hello hello = first.getHello();
@@ -70,7 +73,7 @@ final class Handshake {
         throw new RefusedException("certificate: does not name member " + member);
     }
 
-    /** The peer may not speak here. */
+    /** Thrown when a peer fails the handshake or violates the protocol. */
     static final class RefusedException extends RuntimeException {
         RefusedException(String message) {
             super(message);

@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Looks host names up on threads of their own: the system's resolver blocks, sometimes for many seconds, and must hold up
- * nobody but the link that asked.
+ * Resolves host names on dedicated threads. The system resolver can block for many seconds, and must delay only the
+ * link that needs the name.
  */
 final class HostNames implements AutoCloseable {
     private final Resolver resolver;
@@ -24,7 +24,7 @@ final class HostNames implements AutoCloseable {
 
     HostNames(String owner, Resolver resolver) {
         this.resolver = resolver;
-        // One for each link at most, and only while it looks a name up.
+        // At most one thread per link, and only during a lookup.
         this.threads = Executors.newCachedThreadPool(work -> {
             Thread thread = new Thread(work, "attune-peer-names-" + owner);
             thread.setDaemon(true);
@@ -32,7 +32,7 @@ final class HostNames implements AutoCloseable {
         });
     }
 
-    /** Completes with where {@code address} is now: names are looked up each time, because members move. */
+    /** Resolves the address. A host name is looked up on every call, because a member's IP address can change. */
     CompletableFuture<InetSocketAddress> resolve(InetSocketAddress address) {
         if (!address.isUnresolved()) return CompletableFuture.completedFuture(address);
         return CompletableFuture.supplyAsync(

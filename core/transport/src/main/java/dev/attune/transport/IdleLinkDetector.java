@@ -3,15 +3,15 @@ package dev.attune.transport;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that a connection has gone silent: something in between forgot it and swallows what is sent, without a word to
- * either end. When much was said and nothing heard, the other end is asked for a sign of life; if none comes either, the
- * connection is of no use. Any byte is a sign. One thread.
+ * Detects a dead connection, such as one whose packets a firewall or NAT silently drops. If data was sent and nothing
+ * has been received for a second, the peer is pinged. If nothing arrives before the timeout, the connection must be
+ * closed. Any received byte counts as a heartbeat. Not thread-safe.
  */
 final class IdleLinkDetector {
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long PATIENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
-    // The question waits behind all that was sent before it, and some lines are slow.
+    // The ping is queued behind all earlier data, and some networks are slow.
     private static final long SLOWEST_BYTES_A_SECOND = 128 << 10;
 
     private long heardNanos;
@@ -19,12 +19,12 @@ final class IdleLinkDetector {
     private boolean asked;
     private long dueNanos;
 
-    /** What is to be done about the connection. */
+    /** The action to take on the connection. */
     enum Next {
         NOTHING,
-        /** Send a question that every member answers. */
+        /** Send a request to which every member responds. */
         ASK,
-        /** Close it. */
+        /** Close the connection. */
         GIVE_UP
     }
 

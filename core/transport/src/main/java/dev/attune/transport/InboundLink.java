@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The accepting end of one connection: a peer asks, we answer. Runs on the connection's event loop. */
+/** The accepting end of a connection, which serves a peer's requests. Runs on the connection's event loop. */
 final class InboundLink extends SimpleChannelInboundHandler<Frame> {
     private static final long HELLO_MILLIS_MAX = 1000;
 
@@ -91,7 +91,7 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
         try {
             return handler.handle(from, payload.toByteArray());
         } catch (RuntimeException e) {
-            // A broken handler must not take the connection of all other services with it.
+            // A failing handler must not close the connection, which all services share.
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -130,7 +130,7 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
                 .build();
     }
 
-    /** A peer that does not read its answers is not read from either. */
+    /** Applies backpressure: stops reading from a peer that does not read its responses. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         context.channel().config().setAutoRead(context.channel().isWritable());

@@ -48,14 +48,14 @@ import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peer transport over TCP: one connection for each ordered pair of members, made when first needed, carrying the
- * connecting side's requests and the other's answers as length-prefixed protobuf frames.
+ * The peer transport over TCP. Each ordered pair of members has one connection, opened on first use. It carries the
+ * connecting side's requests and the other side's responses as length-prefixed protobuf frames.
  *
- * <p>A connection counts only after both sides have named the same cluster and protocol version and the expected
- * members, and, with TLS, after each certificate named its member. Anything else closes it at once.
+ * <p>A connection is used only after both sides have sent the same cluster id and protocol version, and the expected
+ * member ids. With TLS, each certificate must also name its member. Any mismatch closes the connection at once.
  */
 public final class NettyPeerTransport implements PeerTransport {
-    // On few cores a second one would only be one more to wake.
+    // With few cores, a second thread only adds wake-ups.
     private static final int THREADS = Runtime.getRuntime().availableProcessors() > 2 ? 2 : 1;
     private static final long EXPIRY_MILLIS = 50;
     private static final int ENVELOPE_BYTES_MAX = 64;
@@ -92,7 +92,7 @@ public final class NettyPeerTransport implements PeerTransport {
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
-                // Who connected replaces a connection that went silent; this end only has to notice some day.
+                // The connecting side replaces a dead connection. This side only has to notice it eventually.
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(1 << 20, 4 << 20))
                 .childHandler(new Acceptor())
@@ -105,20 +105,19 @@ public final class NettyPeerTransport implements PeerTransport {
         this.server = bound.channel();
     }
 
-    /** Listens at once; connects to others when there is something to say. */
+    /** Starts listening. Connections to peers are opened on first use. */
     public static NettyPeerTransport start(PeerOptions options, AddressBook addresses) throws IOException {
         return start(options, addresses, InetAddress::getByName);
     }
 
-    /** The same with another way to look names up. */
+    /** Starts listening, with a custom host name resolver. */
     static NettyPeerTransport start(PeerOptions options, AddressBook addresses, HostNames.Resolver resolver)
             throws IOException {
         return new NettyPeerTransport(options, addresses, resolver);
     }
 
     /**
-     * Reads the certificate files again, for connections from now on; those that are open stay. Nothing changes when it
-     * fails.
+     * Reloads the certificate files for new connections. Open connections are not affected. A failure changes nothing.
      */
     public void renewTls() throws IOException {
         if (options.tls().isEmpty()) return;
@@ -130,7 +129,7 @@ public final class NettyPeerTransport implements PeerTransport {
         clientTls = client;
     }
 
-    /** Where peers connect, with the port really taken. */
+    /** Returns the listening address, with the port that was actually bound. */
     public InetSocketAddress listening() {
         return (InetSocketAddress) server.localAddress();
     }
@@ -160,7 +159,7 @@ public final class NettyPeerTransport implements PeerTransport {
                 .setMessage(
                         Message.newBuilder().setService(service).setPayload(UnsafeByteOperations.unsafeWrap(message)))
                 .build();
-        // Dropped when the queue is full, as the seam says.
+        // Dropped if the queue is full, as PeerTransport.send allows.
         boolean unused = link(to).offer(new OutboundCall(frame, 0, 0, null));
     }
 
@@ -246,7 +245,11 @@ public final class NettyPeerTransport implements PeerTransport {
         for (OutboundLink link : links.values()) if (link.loop() == loop) link.expire();
     }
 
-    /** @param handlers of what comes, from the bytes to the frames */
+    /**
+     * Opens a connection.
+     *
+     * @param handlers the inbound handlers, in pipeline order
+     */
     ChannelFuture connect(EventLoop loop, InetSocketAddress address, ChannelHandler... handlers) {
         return new Bootstrap()
                 .group(loop)

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One frame on its way to a peer, and the answer that is awaited for it when it is a request. */
+/** A frame to send to a peer and, for a request, its pending response. */
 final class OutboundCall {
 
     final int bytes;
@@ -29,7 +29,7 @@ final class OutboundCall {
         return unsent.getAndSet(null);
     }
 
-    /** Ends the call without an answer; what the caller may assume depends on whether the frame had left. */
+    /** Fails the call: with {@code UNAVAILABLE} if the frame was not sent, otherwise with {@code OUTCOME_UNKNOWN}. */
     void fail(String reason) {
         boolean certain = takeFrame() != null;
         if (answer == null) return;

@@ -26,17 +26,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connecting end towards one peer.
+ * The outgoing connection to one peer.
  *
- * <p>Callers only put frames into a queue; everything else happens on one event loop, so frames leave in the order
- * in which they were queued and whatever gathered meanwhile leaves in one write. A connection is made when there is
- * something to send; after a failed attempt frames are refused until a jittered back-off has passed.
+ * <p>Callers only enqueue frames. Everything else runs on one event loop, so frames are sent in queue order, and all
+ * waiting frames are flushed together. The connection is opened when there is something to send. After a failed
+ * attempt, frames are refused until a jittered backoff has passed.
  */
 final class OutboundLink {
     private static final long BACKOFF_MILLIS_MIN = 50;
     private static final long BACKOFF_MILLIS_MAX = 1000;
     private static final long CONNECT_MILLIS_MAX = 1000;
-    // Nobody serves it, and everybody says so at once.
+    // No member serves service 0, so every member responds at once with an error.
     private static final Frame SIGN_OF_LIFE =
             Frame.newBuilder().setRequest(Request.newBuilder().setService(0)).build();
 
@@ -49,7 +49,7 @@ final class OutboundLink {
     private final SendQueueMeter queued;
     private final AtomicBoolean drainPending = new AtomicBoolean();
 
-    // Below: the event loop's own.
+    // Only the event loop accesses the fields below.
     private final Map<Long, OutboundCall> awaited = new HashMap<>();
     private final Queue<OutboundCall> held = new ArrayDeque<>();
     private boolean lookingUp;
@@ -69,7 +69,7 @@ final class OutboundLink {
         this.queued = transport.createQueueMeter();
     }
 
-    /** Queues a frame; false when the peer has too much waiting already. */
+    /** Queues a frame. Returns false if the send queue is full. */
     boolean offer(OutboundCall call) {
         if (!queued.tryAdd(call.bytes)) return false;
         queue.add(call);
@@ -198,7 +198,7 @@ final class OutboundLink {
         failQueued(reason);
     }
 
-    /** Ends calls whose time is over, and a connection that is silent. */
+    /** Fails the calls that have timed out, and pings or closes an unresponsive connection. */
     void expire() {
         long now = System.nanoTime();
         if (channel != null) attend(channel, now);
@@ -218,7 +218,7 @@ final class OutboundLink {
         }
     }
 
-    /** The peer has just connected to us, so there is no need to wait any longer. On the event loop. */
+    /** Resets the backoff, because the peer has just connected to this member. Must run on the event loop. */
     void peerIsUp() {
         retryAtNanos = System.nanoTime();
         backoffMillis = BACKOFF_MILLIS_MIN;
@@ -228,7 +228,7 @@ final class OutboundLink {
         return loop;
     }
 
-    /** On the event loop. */
+    /** Must run on the event loop. */
     void close() {
         closed = true;
         if (connecting != null) connecting.close();
@@ -253,7 +253,7 @@ final class OutboundLink {
         }
     }
 
-    /** Hears each byte that comes, long before a large frame is complete. */
+    /** Reports all incoming bytes to the idle detector, because a large frame can take long to complete. */
     private final class Listener extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
@@ -262,7 +262,7 @@ final class OutboundLink {
         }
     }
 
-    /** Reads the peer's hello, then its answers. */
+    /** Reads the peer's hello, then its responses. */
     private final class Reader extends SimpleChannelInboundHandler<Frame> {
         private final FrameDecoder decoder;
         private boolean known;

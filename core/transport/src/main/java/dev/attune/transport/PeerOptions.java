@@ -6,12 +6,13 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
- * Settings of one member's transport.
+ * The settings of one member's transport.
  *
- * @param clusterId both sides must name the same, 1 to 100 characters; keeps clusters apart that share a network
- * @param listen where peers connect; port 0 takes a free one
- * @param frameBytesMax longest frame taken or sent, 1 KiB to 256 MiB
- * @param queueBytesMax most bytes that wait for one peer; calls beyond fail with OVERLOADED, messages are dropped
+ * @param clusterId 1 to 100 characters that must match on both sides; separates clusters that share a network
+ * @param listen the address to listen on; port 0 selects a free port
+ * @param frameBytesMax the maximum size of a received or sent frame, 1 KiB to 256 MiB
+ * @param queueBytesMax the size limit of one peer's send queue; beyond it, calls fail with OVERLOADED and messages are
+ *     dropped
  */
 public record PeerOptions(
         MemberId self,
@@ -30,7 +31,7 @@ public record PeerOptions(
                     "queueBytesMax: " + queueBytesMax + " (expected: >= frameBytesMax " + frameBytesMax + ")");
     }
 
-    /** Without TLS, frames up to 9 MiB and up to 64 MiB waiting for each peer. */
+    /** Returns the defaults: no TLS, frames of up to 9 MiB, and a send queue of up to 64 MiB per peer. */
     public static PeerOptions of(MemberId self, String clusterId, InetSocketAddress listen) {
         return new PeerOptions(self, clusterId, listen, Optional.empty(), 9 << 20, BufferSizes.scaleToHeap(64 << 20));
     }

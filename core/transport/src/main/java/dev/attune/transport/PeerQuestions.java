@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The questions of members with an empty disk, over the peer links. */
+/** Implements {@link DiskIdRpc}, which members with an empty disk use, over the peer transport. */
 public final class PeerQuestions implements DiskIdRpc {
     private static final int SERVICE = 4;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -19,7 +19,11 @@ public final class PeerQuestions implements DiskIdRpc {
     private final PeerTransport transport;
     private final int engineService;
 
-    /** @param engineService a service that every member serves once its engine runs, and that refuses an empty request */
+    /**
+     * Creates the RPC endpoint.
+     *
+     * @param engineService a service that every member serves once its engine runs, and that refuses an empty request
+     */
     public PeerQuestions(PeerTransport transport, int engineService) {
         this.transport = transport;
         this.engineService = engineService;
@@ -31,8 +35,8 @@ public final class PeerQuestions implements DiskIdRpc {
     }
 
     /**
-     * A member answers questions before its engine runs. One whose engine runs and that still does not is of a release that
-     * knows no questions.
+     * Sends the request. A member serves these requests before its engine starts. So if its engine runs and it still
+     * does not serve them, it runs an older version of Attune, and the result is empty.
      */
     @Override
     public CompletableFuture<byte[]> ask(MemberId member, byte[] question) {

@@ -5,26 +5,26 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How one member reaches the others; shared by both engines and by request forwarding.
+ * The connections from one member to the others. Both consensus engines and request forwarding use it.
  *
- * <p>Every method may be called from any thread and returns at once. Messages of one service to one member leave in
- * the order of the calls.
+ * <p>Every method may be called from any thread, and only {@link #close} blocks. Messages of one service to one member
+ * are sent in call order.
  */
 public interface PeerTransport extends AutoCloseable {
     /**
-     * Sends a request and completes with the response. Fails with {@code UNAVAILABLE} when it certainly was not
-     * delivered, with {@code OUTCOME_UNKNOWN} when the connection broke or {@code timeout} passed after it had left,
-     * and with the handler's own {@link dev.attune.model.AttuneException} when that refused.
+     * Sends a request and completes with the response. Fails with {@code UNAVAILABLE} if the request was certainly not
+     * delivered, with {@code OUTCOME_UNKNOWN} if the connection broke or {@code timeout} passed after it was sent, and
+     * with the handler's own {@link dev.attune.model.AttuneException} if the handler refused it.
      */
     CompletableFuture<byte[]> call(MemberId to, int service, byte[] request, Duration timeout);
 
-    /** Sends without an answer; dropped when the member cannot be reached or its queue is full. */
+    /** Sends a one-way message. It is dropped if the member is unreachable or its send queue is full. */
     void send(MemberId to, int service, byte[] message);
 
-    /** Sets who answers requests and takes messages of {@code service}; once for each, before traffic is expected. */
+    /** Registers the handler of {@code service}. Call this method once per service, before traffic is expected. */
     void serve(int service, Handler handler);
 
-    /** Called when an established connection to a member closes: a hint that its process died. */
+    /** Registers a listener for the loss of an established connection, which hints that the member's process died. */
     void onDisconnect(java.util.function.Consumer<MemberId> listener);
 
     /** Returns the current use of all send queues. A transport without queues need not implement this. */
@@ -38,10 +38,10 @@ public interface PeerTransport extends AutoCloseable {
     /** The bytes that wait to be sent, and the number of frames that have not fit. */
     record QueueUsage(long bytes, long refused) {}
 
-    /** Answers one service. Called on a transport thread: must not block. */
+    /** Handles the requests and messages of one service. It is called on a transport thread, and must not block. */
     @FunctionalInterface
     interface Handler {
-        /** The answer to a request; for a one-way message the result is ignored. */
+        /** Returns the response to a request. For a one-way message, the result is ignored. */
         CompletableFuture<byte[]> handle(MemberId from, byte[] message);
     }
 }

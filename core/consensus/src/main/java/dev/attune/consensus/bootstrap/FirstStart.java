@@ -37,7 +37,7 @@ public final class FirstStart {
     private static final int ANSWER_BYTES = 1 + Long.BYTES;
 
     private final Settings settings;
-    private final DiskIdRpc questions;
+    private final DiskIdRpc diskIds;
     private final Engine engine;
     private final BiConsumer<String, Throwable> onFatal;
     private final PeerDiskRegistryFile file;
@@ -46,10 +46,10 @@ public final class FirstStart {
     private final DeferredReplicatedLog log;
 
     // After startup, only the worker thread accesses the fields below, unless they are volatile.
-    private @Nullable PeerDiskRegistry book;
-    private final Set<MemberId> asked = new HashSet<>();
+    private @Nullable PeerDiskRegistry registry;
+    private final Set<MemberId> pendingPeers = new HashSet<>();
     private volatile boolean decided;
-    private long patienceEnds;
+    private long waitDeadlineNanos;
     private boolean waitLogged;
 
     /**
@@ -78,9 +78,9 @@ public final class FirstStart {
         ReplicatedLog start(boolean begun) throws IOException;
     }
 
-    private FirstStart(Settings settings, DiskIdRpc questions, Engine engine, BiConsumer<String, Throwable> onFatal) {
+    private FirstStart(Settings settings, DiskIdRpc diskIds, Engine engine, BiConsumer<String, Throwable> onFatal) {
         this.settings = settings;
-        this.questions = questions;
+        this.diskIds = diskIds;
         this.engine = engine;
         this.onFatal = onFatal;
         log = new DeferredReplicatedLog(settings.self(), settings.voters(), this::close);
@@ -102,9 +102,9 @@ public final class FirstStart {
      * @param onFatal called if the engine cannot start after that decision
      */
     public static ReplicatedLog start(
-            Settings settings, DiskIdRpc questions, Engine engine, BiConsumer<String, Throwable> onFatal)
+            Settings settings, DiskIdRpc diskIds, Engine engine, BiConsumer<String, Throwable> onFatal)
             throws IOException {
-        FirstStart start = new FirstStart(settings, questions, engine, onFatal);
+        FirstStart start = new FirstStart(settings, diskIds, engine, onFatal);
         start.open();
         return start.log;
     }
@@ -119,16 +119,16 @@ public final class FirstStart {
                 found = PeerDiskRegistry.ofNew(new SecureRandom().nextLong());
                 file.write(found);
             }
-            book = found;
-            patienceEnds = System.nanoTime() + settings.patience().toNanos();
-            questions.serve(this::answer);
-            again(0);
+            registry = found;
+            waitDeadlineNanos = System.nanoTime() + settings.patience().toNanos();
+            diskIds.serve(this::answer);
+            scheduleNextPoll(0);
         } else {
-            book = found;
+            registry = found;
             decided = true;
-            questions.serve(this::answer);
+            diskIds.serve(this::answer);
             log.begin(engine.start(settings.begun() || (found != null && found.begun())));
-            again(LATER_PAUSE_MILLIS);
+            scheduleNextPoll(LATER_PAUSE_MILLIS);
         }
     }
 
@@ -138,17 +138,17 @@ public final class FirstStart {
 
     // ---- handling requests
 
-    private CompletableFuture<byte[]> answer(MemberId from, byte[] question) {
-        if (question.length != Long.BYTES)
+    private CompletableFuture<byte[]> answer(MemberId from, byte[] request) {
+        if (request.length != Long.BYTES)
             return CompletableFuture.failedFuture(new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "question: " + question.length + " bytes (expected: " + Long.BYTES + ")"));
-        long itsDisk = ByteBuffer.wrap(question).getLong();
+                    "question: " + request.length + " bytes (expected: " + Long.BYTES + ")"));
+        long itsDisk = ByteBuffer.wrap(request).getLong();
         CompletableFuture<byte[]> answered = new CompletableFuture<>();
         work(() -> {
             try {
                 DiskIdResponse answer = answer(from, itsDisk);
-                PeerDiskRegistry mine = book;
+                PeerDiskRegistry mine = registry;
                 answered.complete(ByteBuffer.allocate(ANSWER_BYTES)
                         .put((byte) answer.ordinal())
                         .putLong(mine == null ? PeerDiskRegistry.UNKNOWN : mine.disk())
@@ -163,8 +163,8 @@ public final class FirstStart {
     }
 
     private DiskIdResponse answer(MemberId from, long itsDisk) throws IOException {
-        meet(from, itsDisk);
-        DiskIdResponse answer = book == null ? DiskIdResponse.OTHER_DISK : book.answer(from, itsDisk);
+        recordDisk(from, itsDisk);
+        DiskIdResponse answer = registry == null ? DiskIdResponse.OTHER_DISK : registry.answer(from, itsDisk);
         if (answer != DiskIdResponse.OTHER_DISK || !decided) return answer;
         if (!log.hasBegun())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "member " + settings.self() + " is starting");
@@ -176,12 +176,12 @@ public final class FirstStart {
                 : answer;
     }
 
-    private void meet(MemberId member, long itsDisk) throws IOException {
-        PeerDiskRegistry mine = book;
+    private void recordDisk(MemberId member, long itsDisk) throws IOException {
+        PeerDiskRegistry mine = registry;
         if (mine == null) return;
         PeerDiskRegistry more = mine.meet(member, itsDisk);
         if (!more.equals(mine)) file.write(more);
-        book = more;
+        registry = more;
     }
 
     // ---- sending requests
@@ -190,71 +190,71 @@ public final class FirstStart {
      * Queries the peers until all their disks are known. The more members know a disk, the fewer have to respond when
      * it is lost.
      */
-    private void round() {
-        PeerDiskRegistry mine = book;
+    private void pollPeers() {
+        PeerDiskRegistry mine = registry;
         if (mine == null) return;
-        byte[] question = ByteBuffer.allocate(Long.BYTES).putLong(mine.disk()).array();
-        Set<MemberId> silent = decided ? unmet(mine) : vote.silent();
+        byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(mine.disk()).array();
+        Set<MemberId> silent = decided ? listUnknownPeers(mine) : vote.silent();
         for (MemberId other : silent)
-            if (asked.add(other))
-                questions
-                        .ask(other, question)
-                        .whenComplete((answer, failure) -> work(() -> heard(other, failure == null ? answer : null)));
-        if (!decided) settle();
-        if (!decided || !silent.isEmpty()) again(decided ? LATER_PAUSE_MILLIS : PAUSE_MILLIS);
+            if (pendingPeers.add(other))
+                diskIds
+                        .ask(other, request)
+                        .whenComplete((answer, failure) -> work(() -> onResponse(other, failure == null ? answer : null)));
+        if (!decided) startIfDecided();
+        if (!decided || !silent.isEmpty()) scheduleNextPoll(decided ? LATER_PAUSE_MILLIS : PAUSE_MILLIS);
     }
 
-    private Set<MemberId> unmet(PeerDiskRegistry mine) {
-        Set<MemberId> unmet = new TreeSet<>(settings.voters().voters());
-        unmet.remove(settings.self());
-        unmet.removeAll(mine.notes().keySet());
-        return unmet;
+    private Set<MemberId> listUnknownPeers(PeerDiskRegistry mine) {
+        Set<MemberId> unknown = new TreeSet<>(settings.voters().voters());
+        unknown.remove(settings.self());
+        unknown.removeAll(mine.notes().keySet());
+        return unknown;
     }
 
-    private void again(long millis) {
+    private void scheduleNextPoll(long millis) {
         try {
-            worker.schedule(this::round, millis, TimeUnit.MILLISECONDS);
+            worker.schedule(this::pollPeers, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             // Closed meanwhile.
         }
     }
 
-    private void heard(MemberId other, byte @Nullable [] answer) {
-        asked.remove(other);
+    private void onResponse(MemberId other, byte @Nullable [] answer) {
+        pendingPeers.remove(other);
         if (answer == null) return;
         try {
             // A member that does not support the request was voting before disk ids were recorded.
             boolean older = answer.length != ANSWER_BYTES;
             ByteBuffer words = ByteBuffer.wrap(answer);
             DiskIdResponse said = older ? DiskIdResponse.OTHER_DISK : DiskIdResponse.of(words.get());
-            meet(other, older ? PeerDiskRegistry.UNKNOWN : words.getLong());
+            recordDisk(other, older ? PeerDiskRegistry.UNKNOWN : words.getLong());
             if (decided) return;
             vote.answered(other, said);
             if (said == DiskIdResponse.OTHER_DISK_OF_TWO && !settings.loneSurvivorHelps()) refuse(other);
-            else settle();
+            else startIfDecided();
         } catch (IOException e) {
             // After the decision, the id is recorded only for the peer's benefit, and is requested again.
             if (!decided) fail("the disk of " + other + " could not be noted", e);
         }
     }
 
-    private void settle() {
-        boolean patienceOver = System.nanoTime() - patienceEnds >= 0;
-        FirstVote.Decision decision = vote.decide(patienceOver);
+    private void startIfDecided() {
+        boolean timedOut = System.nanoTime() - waitDeadlineNanos >= 0;
+        FirstVote.Decision decision = vote.decide(timedOut);
         if (decision == FirstVote.Decision.WAIT) {
-            if (patienceOver && !waitLogged)
+            if (timedOut && !waitLogged)
                 LOG.info(
                         "event=first-start waits-for={} reason=\"the disk is empty, and they may know whether this member"
                                 + " is new\"",
                         vote.silent());
-            waitLogged |= patienceOver;
+            waitLogged |= timedOut;
             return;
         }
         decided = true;
         try {
             boolean isNew = decision == FirstVote.Decision.VOTE;
             if (isNew) begin();
-            else forget();
+            else prepareRecovery();
             log.begin(engine.start(!isNew));
         } catch (IOException | RuntimeException e) {
             fail("the member did not start", e);
@@ -265,20 +265,20 @@ public final class FirstStart {
     private void begin() throws IOException {
         Files.createDirectories(logFiles());
         file.sync();
-        if (book == null) return;
-        book = book.asBegun();
-        file.write(book);
+        if (registry == null) return;
+        registry = registry.asBegun();
+        file.write(registry);
     }
 
     /** Prepares the files so that the engine finds a former member without data, and recovers it. */
-    private void forget() throws IOException {
+    private void prepareRecovery() throws IOException {
         LOG.warn("event=empty-disk reason=\"the others know this member by another disk\" next=\"fetch everything\"");
-        PeerDiskRegistry mine = book;
+        PeerDiskRegistry mine = registry;
         if (mine == null) return;
         if (Files.isDirectory(logFiles()))
             Files.move(logFiles(), logFiles().resolveSibling("log-unused-" + Long.toHexString(mine.disk())));
-        book = mine.asReturned();
-        file.write(book);
+        registry = mine.asReturned();
+        file.write(registry);
     }
 
     private void refuse(MemberId survivor) {

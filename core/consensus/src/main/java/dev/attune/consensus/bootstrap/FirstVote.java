@@ -52,9 +52,9 @@ public final class FirstVote {
     }
 
     /**
-     * @param patienceOver whether the timeout for unresponsive voters has expired
+     * @param timedOut whether the timeout for unresponsive voters has expired
      */
-    public Decision decide(boolean patienceOver) {
+    public Decision decide(boolean timedOut) {
         int noted = 0;
         int together = 0;
         for (DiskIdResponse answer : answers.values()) {
@@ -64,6 +64,6 @@ public final class FirstVote {
         }
         int voters = others.size() + 1;
         if (noted >= (voters + 1) / 2) return Decision.VOTE;
-        return patienceOver && together >= voters / 2 ? Decision.VOTE : Decision.WAIT;
+        return timedOut && together >= voters / 2 ? Decision.VOTE : Decision.WAIT;
     }
 }

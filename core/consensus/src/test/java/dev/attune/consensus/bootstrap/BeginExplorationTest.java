@@ -61,13 +61,13 @@ final class BeginExplorationTest {
                 .with(asking, new Member(learnt, answers, member.decided, member.forgot));
     }
 
-    private static State decide(State state, int deciding, boolean patienceOver) {
+    private static State decide(State state, int deciding, boolean timedOut) {
         Member member = state.members.get(deciding);
         List<MemberId> all = new ArrayList<>();
         for (int i = 0; i < state.members.size(); i++) all.add(id(i));
         FirstVote vote = new FirstVote(id(deciding), all);
         member.answers.forEach(vote::answered);
-        Decision decision = vote.decide(patienceOver);
+        Decision decision = vote.decide(timedOut);
         if (decision == Decision.WAIT) return state;
         boolean votes = decision == Decision.VOTE;
         assertThat(votes && member.forgot)

@@ -15,12 +15,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class FirstVoteTest {
-    private static Decision decide(int voters, boolean patienceOver, DiskIdResponse... answers) {
+    private static Decision decide(int voters, boolean timedOut, DiskIdResponse... answers) {
         List<MemberId> members = new ArrayList<>();
         for (int i = 0; i < voters; i++) members.add(new MemberId("m" + i));
         FirstVote vote = new FirstVote(members.get(0), members);
         for (int i = 0; i < answers.length; i++) vote.answered(members.get(i + 1), answers[i]);
-        return vote.decide(patienceOver);
+        return vote.decide(timedOut);
     }
 
     @Test
